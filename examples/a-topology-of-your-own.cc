@@ -1,7 +1,7 @@
 /**
  * @file
- * consensus-scenario on a network of your own, with options of its own: racks whose routers are
- * joined by slow trunks. doc/how-to/your-network.md explains it.
+ * An ns-3 script with options of its own, which also has all options of consensus-scenario. Its
+ * network is racks whose routers are joined by slow trunks. doc/guide/own-program.md explains it.
  *
  *     build/bin/a-topology-of-your-own --racks=3 --trunk-delay=20ms --fault=host-crash@20s
  */
@@ -11,33 +11,24 @@
 #include "ns3/neural-consensus-module.h"
 #include "ns3/point-to-point-helper.h"
 
+#include <stdexcept>
+
 using namespace ns3;
 
 namespace
 {
 
-// Each GlobalValue is an option of this program.
-GlobalValue g_racks("racks",
-                    "number of racks",
-                    UintegerValue(2),
-                    MakeUintegerChecker<uint32_t>(1, 16));
-GlobalValue g_trunkDelay("trunk-delay",
-                         "one-way delay between two racks",
-                         TimeValue(MilliSeconds(3)),
-                         MakeTimeChecker(Time(0)));
-
 ConsensusTopology
-BuildRacks(const TopologyOptions& options)
+BuildRacks(const TopologyOptions& options, uint32_t racks, Time trunkDelay)
 {
-    UintegerValue racks;
-    TimeValue trunkDelay;
-    g_racks.GetValue(racks);
-    g_trunkDelay.GetValue(trunkDelay);
-
+    if (racks == 0)
+    {
+        throw std::invalid_argument("option --racks: expected at least 1");
+    }
     const NodeContainer servers(options.servers);
     const NodeContainer clients(options.clients);
     const NodeContainer hosts(servers, clients);
-    const NodeContainer routers(racks.Get());
+    const NodeContainer routers(racks);
     InternetStackHelper().InstallAll();
 
     // This applies --link-rate. Nothing reads options.linkDelay, so --link-delay is refused.
@@ -58,7 +49,7 @@ BuildRacks(const TopologyOptions& options)
     {
         for (uint32_t j = 0; j < i; ++j)
         {
-            connect(routers.Get(i), routers.Get(j), trunkDelay.Get());
+            connect(routers.Get(i), routers.Get(j), trunkDelay);
         }
     }
     Ipv4GlobalRoutingHelper::PopulateRoutingTables();
@@ -70,6 +61,14 @@ BuildRacks(const TopologyOptions& options)
 int
 main(int argc, char* argv[])
 {
-    RegisterTopology("racks", &BuildRacks);
-    return ConsensusScenarioMain(argc, argv);
+    uint32_t racks = 2;
+    Time trunkDelay = MilliSeconds(3);
+    CommandLine cmd(__FILE__);
+    cmd.AddValue("racks", "number of racks", racks);
+    cmd.AddValue("trunk-delay", "one-way delay between two racks", trunkDelay);
+
+    RegisterTopology("racks", [&](const TopologyOptions& options) {
+        return BuildRacks(options, racks, trunkDelay);
+    });
+    return ConsensusScenarioMain(argc, argv, cmd);
 }

@@ -24,6 +24,7 @@
 
 #include <algorithm>
 #include <boost/program_options.hpp>
+#include <expected>
 #include <iomanip>
 #include <iostream>
 #include <memory>
@@ -107,8 +108,8 @@ Describe(Options& options)
         "what is known about the data. labels: fine-tunes the model on labels.csv. healthy: it has "
         "no faults; calibrates the anomaly score, and the false alarms of a model without report "
         "rules. The default models have such rules, so their reports stay as they are. nothing: "
-        "estimates the frequency of each class. auto: labels if these show a fault, otherwise "
-        "healthy");
+        "estimates the frequency of each class. auto needs labels: labels if these show a "
+        "fault, otherwise healthy");
     add("out", po::value(&options.out)->value_name("FILE"), "the model file to write");
     add("card",
         po::value(&options.card)->value_name("FILE"),
@@ -252,8 +253,8 @@ ReadData(const Options& options, const ModelConfig& model, bool labelled)
     return dataset;
 }
 
-/** @return whether the data has labels, and these show a fault */
-bool
+/** @return whether the labels show a fault, or else why they cannot be read */
+std::expected<bool, std::string>
 ShowsFaults(const Options& options)
 {
     try
@@ -264,9 +265,10 @@ ShowsFaults(const Options& options)
             dataset.Windows().end(),
             [](const auto& window) { return window.label != FailureClass::HEALTHY; });
     }
-    catch (const std::runtime_error&)
+    catch (const std::runtime_error& error)
     {
-        return false; // labels are optional, and any other error comes again when the data is read
+        ReadData(options, ModelConfig(), false); // throws if the labels are not the cause
+        return std::unexpected(error.what());
     }
 }
 
@@ -275,10 +277,17 @@ WhatIsKnown(const Options& options)
 {
     if (options.known == "auto")
     {
-        return ShowsFaults(options) ? Known::LABELS : Known::HEALTHY;
+        const auto showsFaults = ShowsFaults(options);
+        if (!showsFaults)
+        {
+            throw std::runtime_error(showsFaults.error() +
+                                     "; for runs without labels, give --known=healthy if they "
+                                     "have no faults, or else --known=nothing");
+        }
+        return *showsFaults ? Known::LABELS : Known::HEALTHY;
     }
     const Known known = ParseKnown(options.known);
-    if (known == Known::HEALTHY && ShowsFaults(options))
+    if (known == Known::HEALTHY && ShowsFaults(options).value_or(false))
     {
         std::cerr
             << "adapt-detector: the labels show faults, which --known=healthy teaches as normal"

@@ -10,7 +10,7 @@ import re
 import subprocess
 import sys
 import time
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 
 from neural_consensus.importers.output import output
 
@@ -20,6 +20,8 @@ TENTHS = 10
 
 def spoken(seconds: float) -> str:
     minutes, rest = divmod(round(seconds), 60)
+    if minutes >= 60:
+        return f"{minutes // 60} h {minutes % 60:02} min"
     return f"{minutes} min {rest:02} s" if minutes else f"{rest} s"
 
 
@@ -34,8 +36,8 @@ def say(text: str, end: str = "\n") -> None:
         print(text, end=end, file=out)
 
 
-def show(label: str, lines: Iterable[str]) -> None:
-    """Shows how far a command is that says these lines."""
+def show(label: str, lines: Iterable[str], remark: Callable[[int], str] | None = None) -> None:
+    """Shows how far a command is that says these lines. `remark` may have a line for a number of steps."""
     is_terminal = sys.stdout is not None and sys.stdout.isatty()
     began = time.monotonic()
     last_tenth = -1
@@ -46,6 +48,8 @@ def show(label: str, lines: Iterable[str]) -> None:
         done, steps = (int(number) for number in found.groups() if number)
         shown = line_for(label, done, steps, time.monotonic() - began)
         tenth = done * TENTHS // steps
+        if remark and (text := remark(done)):
+            say("\r\033[K" * is_terminal + text)
         if is_terminal:
             say(f"\r\033[K{shown}", end="")
         elif tenth > last_tenth:

@@ -131,7 +131,8 @@ TEST_F(OlderFiles, AnIniFileMeansWhatItMeant)
 
 TEST_F(OlderFiles, TheSummaryOfADefaultRunRepeatsItsSuspicions)
 {
-    Run("consensus-scenario --quiet --config=" + DEFAULT_RUN +
+    // The pretrained classifier is another one by now, but its forecast is the same.
+    Run("consensus-scenario --quiet --model=models/vitals.ncm --config=" + DEFAULT_RUN +
         "/summary.json --out=" + m_folder.path);
     ExpectOptions(m_folder.path,
                   OptionsOf(nlohmann::json::parse(ReadAll(DEFAULT_RUN + "/summary.json"))));

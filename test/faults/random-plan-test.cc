@@ -133,7 +133,9 @@ TEST(FaultGenerator, PlansOnlyWhatAPlanMaySay)
             EXPECT_GE(fault.start, options.warmup);
             EXPECT_LT(fault.start, options.duration + options.heartbeatPeriod);
             EXPECT_GE(fault.start, last);
-            EXPECT_NE(FaultyServer(fault), 0u) << FormatFault(fault);
+            const bool mayHitBackbone =
+                fault.kind == FaultKind::SLOW_LINK || fault.kind == FaultKind::OMISSION;
+            EXPECT_TRUE(FaultyServer(fault) != 0 || mayHitBackbone) << FormatFault(fault);
             EXPECT_TRUE(fault.parameters.exact);
             last = fault.start;
         }
@@ -150,7 +152,10 @@ TEST(FaultGenerator, UsesEveryKindAndEveryServer)
         for (const FaultSpec& fault : PlanOf(seed))
         {
             ++kinds[fault.kind];
-            ++servers[FaultyServer(fault)];
+            if (FaultyServer(fault) != 0) // not between groups
+            {
+                ++servers[FaultyServer(fault)];
+            }
             ++faults;
         }
     }

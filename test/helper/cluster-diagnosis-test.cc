@@ -3,6 +3,7 @@
 #include "adopted-fixture.h"
 
 #include "ns3/cluster-diagnosis-helper.h"
+#include "ns3/config.h"
 
 namespace nctest
 {
@@ -54,6 +55,29 @@ WordsOf(const std::vector<neural::Incident>& incidents)
         words += neural::Describe(incident) + ". ";
     }
     return words;
+}
+
+TEST_F(ProgramsDiagnosis, TheTraceSourceTellsEachIncidentOnceWhoeverHasMadeADiagnosis)
+{
+    for (const bool hasOwn : {false, true})
+    {
+        NeuralFailureDetectorHelper().Install(m_hosts);
+        FaultInjectorHelper().InstallFault(m_hosts, "host-crash@5s:node=2");
+        ConsensusResultsHelper("").Enable("quiet").Install(ConsensusTopology::Adopt(m_hosts));
+        if (hasOwn)
+        {
+            ClusterDiagnosisHelper().Install(m_hosts);
+        }
+        std::vector<neural::Incident> told;
+        EXPECT_TRUE(Config::ConnectWithoutContextFailSafe(
+            "/NodeList/*/$ns3::ClusterDiagnosis/Incident",
+            Callback<void, const IncidentEvent&>(
+                [&told](const IncidentEvent& event) { told.push_back(event.incident); })));
+        RunUntil(Seconds(10));
+        EXPECT_EQ(WordsOf(told), "2 crashed. ");
+        TearDown();
+        SetUp();
+    }
 }
 
 TEST_F(ProgramsDiagnosis, HasTheOpenIncidentsOfEachDetector)

@@ -13,6 +13,7 @@
 #include "ns3/socket.h"
 #include "ns3/tcp-socket-factory.h"
 
+#include <cerrno>
 #include <cstdlib>
 #include <iostream>
 #include <nlohmann/json.hpp>
@@ -214,8 +215,14 @@ TEST_P(CrashedRelay, IsListedAndPartitionsTheHostsBehindIt)
         << ReadAll(m_folder / "run/suspicions.csv");
     EXPECT_EQ(summary["detectors"]["fixed-timeout"]["detected"], 1);
     EXPECT_EQ(summary["notes"][0],
-              "Node " + relay +
-                  ", which is no server, had a fault: host-crash. In this run: at 4.05 s");
+              "The relay with node=1 (ns-3's node id " + relay +
+                  "), which is no server, had a fault: host-crash. In this run: at 4.05 s");
+}
+
+TEST_F(UserPrograms, TheSummaryHasTheProgramsName)
+{
+    Install("star");
+    EXPECT_TRUE(RunFor(1)["command"].get<std::string>().starts_with(program_invocation_short_name));
 }
 
 TEST_F(UserPrograms, ACrashedRelayIsOneFaultAlthoughItsPathsHaveDifferentTimes)

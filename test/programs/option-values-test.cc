@@ -78,7 +78,7 @@ TEST(OptionValues, WhatIsNoTimeIsRefused)
     const std::string expected = "a time such as 20s, 150ms or 2.5 (seconds)";
     ExpectRefused(read, NO_NUMBERS, expected);
     ExpectRefused(read,
-                  {"-1ms", "-1", "s", "5 s", "5S", "5parsec", "5ss", "1s2", "infs"},
+                  {"-1ms", "-1", "s", "5 5s", "5S", "5parsec", "5ss", "1s2", "infs"},
                   expected);
     EXPECT_THROW(read("1e300s"), std::invalid_argument);
     EXPECT_THROW(read("20000d"), std::invalid_argument);
@@ -143,7 +143,7 @@ TEST(OptionValues, ARateIsAboveZero)
                    "0.2bps",
                    "Mbps",
                    "-1bps",
-                   "5 Mbps",
+                   "5 5Mbps",
                    "5Mbps ",
                    "5parsec",
                    "100Mbpss",

@@ -67,7 +67,7 @@ class Timeline
 
     ClusterOutages Outages() const
     {
-        return MeasureOutages(record, log, RUN, setting, 3, {});
+        return MeasureOutages(record, log, RUN, setting, 3);
     }
 
     /** @return each fault's failover as "detection+election" in ms, with > where it goes on */
@@ -129,7 +129,7 @@ DowntimeIn(Outages outages)
         run.Break(FaultKind::PAUSE, 2, from, to);
         run.Break(FaultKind::PAUSE, 3, from, to);
     }
-    return run.Outages().downtime;
+    return run.Outages().downtime.Length();
 }
 
 } // namespace
@@ -141,7 +141,7 @@ TEST(Failover, LastsFromTheCrashToTheNextLeadersFirstCommit)
     run.Become(3, "pre-candidate", 11); // in vain
     run.Elect(2, 11.25, 11.5, 11.75);
     EXPECT_EQ(run.Failovers(), "1000+750");
-    EXPECT_EQ(run.Outages().downtime, Seconds(1.75));
+    EXPECT_EQ(run.Outages().downtime.Length(), Seconds(1.75));
     EXPECT_EQ(run.Outages().leaderless, Seconds(1 + 1.5));
     EXPECT_DOUBLE_EQ(run.Outages().uptime.value_or(0), 1 - 1.75 / 98);
 }
@@ -154,7 +154,7 @@ TEST(Failover, IsNoneWhereTheLeaderStays)
     run.Become(1, "follower", 50); // hands over, long after the pause
     run.Elect(3, 50, 50, 50.25);
     EXPECT_EQ(run.Failovers(), "- -");
-    EXPECT_EQ(run.Outages().downtime, Seconds(0.5 + 0.25));
+    EXPECT_EQ(run.Outages().downtime.Length(), Seconds(0.5 + 0.25));
 }
 
 TEST(Failover, BelongsToTheFaultThatTookTheLeaderAway)
@@ -190,7 +190,7 @@ TEST(Uptime, CountsStallsOfHostsAsPauses)
 {
     Timeline run;
     run.setting.stalls = {{{After(10), After(11)}, 1}, {{After(20), After(21)}, 2}};
-    EXPECT_EQ(run.Outages().downtime, Seconds(1));
+    EXPECT_EQ(run.Outages().downtime.Length(), Seconds(1));
     EXPECT_EQ(run.Outages().leaderless, Seconds(1 + 1));
 }
 
@@ -199,9 +199,9 @@ TEST(Uptime, NeedsTheLeadersDiskOnlyWhereItWaitsForIt)
     Timeline run;
     run.Break(FaultKind::DISK_STALL, 1, 10, 20);
     run.Break(FaultKind::DISK_STALL, 2, 17, 30);
-    EXPECT_EQ(run.Outages().downtime, Seconds(3));
+    EXPECT_EQ(run.Outages().downtime.Length(), Seconds(3));
     run.setting.leaderWaitsForDisk = true;
-    EXPECT_EQ(run.Outages().downtime, Seconds(10));
+    EXPECT_EQ(run.Outages().downtime.Length(), Seconds(10));
 }
 
 TEST(Failover, OfALeaderThatIsOnlySlowBeginsWithItsLastCommit)
@@ -213,7 +213,20 @@ TEST(Failover, OfALeaderThatIsOnlySlowBeginsWithItsLastCommit)
     run.Elect(2, 21.5, 21.75, 22);
     run.Become(1, "follower", 22);
     EXPECT_EQ(run.Failovers(), "- 1500+500");
-    EXPECT_EQ(run.Outages().downtime, Seconds(2));
+    EXPECT_EQ(run.Outages().downtime.Length(), Seconds(2));
+}
+
+TEST(Failover, OfALeaderThatHandsOverBeginsThenUnlessAWriteHasWaited)
+{
+    Timeline run;
+    run.Break(FaultKind::SLOW_CPU, 1, 10, 50);
+    run.record.actions = {{Seconds(20), 1}};
+    run.Elect(2, 20.25, 20.25, 20.5);
+    run.Become(1, "follower", 20.25);
+    EXPECT_EQ(run.Outages().downtime.Length(), Seconds(0.5));
+    run.record.requests.Add({After(19), After(2), true, true});
+    run.record.leaders.front().last = Seconds(18.5);
+    EXPECT_EQ(run.Outages().downtime.Length(), Seconds(2));
 }
 
 TEST(Failover, OfASlowRealLeaderBeginsWithItsLastAnswer)
@@ -247,7 +260,7 @@ TEST(Failover, DoesNotBeginWithACampaignWhileTheLeaderStillCommits)
     run.record.leaders.back().last = Seconds(20);
     run.Elect(2, 15, 20.25, 20.5);
     run.Become(1, "follower", 20.25);
-    EXPECT_EQ(run.Outages().downtime, Seconds(0.5));
+    EXPECT_EQ(run.Outages().downtime.Length(), Seconds(0.5));
 }
 
 TEST(Failover, IsNotBlamedOnAHarmlessFaultWhereAStallExplainsIt)
@@ -264,9 +277,9 @@ TEST(Uptime, HidesNoOutageInTheStartUp)
 {
     Timeline run;
     run.setting.longestStartUp = Seconds(1.5);
-    EXPECT_EQ(run.Outages().downtime, Seconds(0)) << "nothing but chance has made it long";
+    EXPECT_EQ(run.Outages().downtime.Length(), Seconds(0)) << "nothing but chance has made it long";
     run.setting.stalls = {{{After(0.5), After(0.75)}, 2}};
-    EXPECT_EQ(run.Outages().downtime, Seconds(0.5));
+    EXPECT_EQ(run.Outages().downtime.Length(), Seconds(0.5));
 }
 
 TEST(ClientFigures, LeaveTheStartUpOut)

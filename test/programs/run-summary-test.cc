@@ -76,6 +76,15 @@ class RunSummaryTest : public testing::Test
         return {m_record, m_log, *m_qos, std::move(classifiers), SERVERS};
     }
 
+    Time Leaderless(std::vector<RaftOperationOutcome> operations = {})
+    {
+        RunSummary summary = Summarise();
+        RunSetting setting;
+        setting.operations = std::move(operations);
+        summary.SetSetting(setting);
+        return summary.GetOutages().leaderless;
+    }
+
     /** A server leads from one time to another, as far as it knows. */
     void Lead(uint32_t server, double from, double to)
     {
@@ -280,8 +289,19 @@ TEST_F(RunSummaryTest, ALeaderIsWhoCouldHaveAnEntryAgreedOn)
         m_log = {};
         Lead(1, 10, 90);
         each.happens();
-        EXPECT_EQ(Summarise().GetOutages({}).leaderless, Seconds(each.leaderless)) << each.broken;
+        EXPECT_EQ(Leaderless(), Seconds(each.leaderless)) << each.broken;
     }
+}
+
+TEST_F(RunSummaryTest, APartitionThatTheNetworkHasMadeIsAnOutageWithADetectionTime)
+{
+    Break(FaultKind::PARTITION, 10, 20, 0, {ONE_TO_TWO});
+    m_log.faults.back().ofNetwork = true;
+    Suspect("a", {2, 1}, 10.5, 20);
+    const RunSummary summary = Summarise();
+    EXPECT_TRUE(summary.GetFaults().empty());
+    EXPECT_EQ(summary.GetDetectors().at("a").outages, 1U);
+    EXPECT_EQ(summary.GetDetectors().at("a").medianDetection, MilliSeconds(500));
 }
 
 TEST_F(RunSummaryTest, ALeaderNeedsAMajorityOfThoseWhoVoteAtTheTime)
@@ -290,9 +310,9 @@ TEST_F(RunSummaryTest, ALeaderNeedsAMajorityOfThoseWhoVoteAtTheTime)
     m_log.downs = {{{At(20), {}}, 3, true, {}}, {{At(20), {}}, 4, true, {}}};
     RaftOperationOutcome removal;
     removal.operation = {RaftOperation::Kind::REMOVE, Seconds(10), 4};
-    EXPECT_EQ(Summarise().GetOutages({removal}).leaderless, Seconds(80)) << "it was not done";
+    EXPECT_EQ(Leaderless({removal}), Seconds(80)) << "it was not done";
     removal.done = Seconds(25);
-    EXPECT_EQ(Summarise().GetOutages({removal}).leaderless, Seconds(5)) << "two of three are up";
+    EXPECT_EQ(Leaderless({removal}), Seconds(5)) << "two of three are up";
 }
 
 } // namespace ns3

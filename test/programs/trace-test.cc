@@ -131,10 +131,6 @@ TEST_P(EveryTopologysTraces, HaveAFileForEveryDeviceWithTheDatagramInIt)
         pcapNames.insert(name + ".pcap");
         asciiNames.insert(name + ".tr");
     }
-    if (GetParam() == "leaf-spine") // whose switches drop background traffic
-    {
-        asciiNames.insert("network.tr");
-    }
     EXPECT_EQ(FilesIn("pcap"), pcapNames);
     EXPECT_EQ(FilesIn("ascii"), asciiNames);
 

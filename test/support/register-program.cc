@@ -4,9 +4,12 @@
 // 1995).
 #include "ns3/bytes.h"
 #include "ns3/consensus-programs.h"
+#include "ns3/global-value.h"
 #include "ns3/protocol-helper.h"
 
 #include <algorithm>
+#include <cstdlib>
+#include <iostream>
 #include <map>
 #include <set>
 #include <string>
@@ -177,5 +180,31 @@ main(int argc, char* argv[])
     RegisterProtocol<Registers>("registers", properties);
     properties.quorum = [](uint32_t) { return 1; };
     RegisterProtocol<BoastfulRegisters>("boastful", properties);
-    return ConsensusScenarioMain(argc, argv);
+
+    // Options of each form, for own_options_test.py.
+    static const GlobalValue global("global",
+                                    "a time",
+                                    TimeValue(MilliSeconds(3)),
+                                    MakeTimeChecker());
+    std::string text;
+    std::string variable = "ns3::ConstantRandomVariable[Constant=1]";
+    bool isOn = false;
+    CommandLine script;
+    script.Usage("--notAnOption: is in the usage");
+    script.AddValue("someText", "has\ntwo lines", text);
+    script.AddValue("variable", "a variable [of ns-3]", variable);
+    script.AddValue("on", "a switch", isOn);
+    script.AddValue("keys", "ns3::RaftClientApplication::Keys");
+    if (const char* name = std::getenv("FURTHER_OPTION"))
+    {
+        script.AddValue(name, "", isOn);
+    }
+    return ConsensusScenarioMain(argc, argv, script, [&](const ApplicationContainer&) {
+        TimeValue time;
+        global.GetValue(time);
+        if (isOn)
+        {
+            std::cout << text << '|' << variable << '|' << time.Get().GetSeconds() << '\n';
+        }
+    });
 }

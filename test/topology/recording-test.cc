@@ -90,7 +90,7 @@ TEST_F(RecordedNetwork, LetsEachPathBeginAtAnotherMoment)
     EXPECT_TRUE(End(3).arrivals.empty());
 }
 
-TEST_F(RecordedNetwork, SaysWhatItCutsOff)
+TEST_F(RecordedNetwork, SaysIfOnePairIsFarShorter)
 {
     const std::string path = m_folder / "uneven.csv";
     const auto notesOn = [&](const std::string& prefix, int longer) {
@@ -111,7 +111,7 @@ TEST_F(RecordedNetwork, SaysWhatItCutsOff)
     for (const char* prefix : {"", "round-trips:"})
     {
         EXPECT_PRED_FORMAT2(testing::IsSubstring,
-                            "cut to the 100 s of the shortest, which leaves out 60 %",
+                            "one pair lasts only 100 s of the 400 s",
                             notesOn(prefix, 400));
         EXPECT_EQ(notesOn(prefix, 101), "");
     }
@@ -125,9 +125,9 @@ TEST(RecordingFile, HasAPeriodAndDelaysFromZeroOnOrIsRefused)
     std::istringstream two("observer,target,sent_s,arrived_s\n1,2,0,0.1\n1,2,1,1.1\n1,2,2,2.1\n"
                            "1,3,5,5.1\n1,3,6,6.1\n");
     const TopologyFile both = ParseTopologyFile(two, "two.csv", 2);
-    EXPECT_EQ(both.period, Seconds(2)) << "of the shorter one";
+    EXPECT_EQ(both.periods, (std::vector{Seconds(3), Seconds(2)}));
     ASSERT_EQ(both.samples.size(), 2U);
-    EXPECT_EQ(both.samples[0].size(), 2U);
+    EXPECT_EQ(both.samples[0].size(), 3U);
     std::istringstream skewed("seq,sent_s,arrived_s\n1,100.1,0.1\n2,100.2,0.25\n");
     const TopologyFile file = ParseTopologyFile(skewed, "skewed.csv", 2);
     ASSERT_EQ(file.samples.size(), 1U);

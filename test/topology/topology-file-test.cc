@@ -287,15 +287,13 @@ TEST(TopologyFiles, MayWriteServersWithADecimalPoint)
 TEST(TopologyFiles, HaveANoteIfServersShareThePlacesOfATrace)
 {
     const auto notesWith = [](uint32_t servers) {
-        std::istringstream in("time,from,to,delay,loss\n0,a,b,5ms,\n1,a,b,6ms,\n");
-        TopologyParser parser(in, "trace.csv", servers, 0);
-        parser.Parse();
-        return parser.Notes();
+        std::istringstream in("time,from,to,delay,loss\n0,a,b,5ms,\n0,a,c,6ms,\n");
+        return ParseTopologyFile(in, "trace.csv", servers).notes;
     };
-    EXPECT_EQ(notesWith(2), std::vector<std::string>{});
-    EXPECT_EQ(notesWith(3),
+    EXPECT_EQ(notesWith(3), std::vector<std::string>{});
+    EXPECT_EQ(notesWith(4),
               std::vector<std::string>{
-                  "3 servers share 2 places, and get a steady 0.1 ms within a place"});
+                  "4 servers share 3 places, and get a steady 0.1 ms within a place"});
 }
 
 TEST(TopologyFiles, HaveNoPlaceForTheAveragesOfASpreadsheet)

@@ -106,18 +106,19 @@ ClusterDiagnosisHelper::Install(const NodeContainer& servers, const std::string&
                         (detector.empty() ? "a detector" : "the detector '" + detector + "'") +
                         ": expected one before this call");
     }
-    const Ptr<Node> first = servers.Get(0);
-    if (first->GetObject<ClusterDiagnosis>())
+    const auto diagnosis = ClusterDiagnosis::Of(servers.Get(0));
+    if (diagnosis->IsSetUp())
     {
         RefuseDiagnosis("the servers have a diagnosis already");
     }
-    const auto diagnosis = m_factory.Create<ClusterDiagnosis>();
+    TimeValue start;
+    m_factory.Create()->GetAttribute("StartTime", start);
+    diagnosis->SetAttribute("StartTime", start);
     diagnosis->Setup(monitors);
     for (const auto& [id, source] : chosen)
     {
         diagnosis->AddDetector(id, *source);
     }
-    first->AggregateObject(diagnosis);
     return diagnosis;
 }
 

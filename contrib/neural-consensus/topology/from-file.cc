@@ -117,8 +117,14 @@ BuildFromTrace(ConsensusTopologyBuilder& builder, const TopologyFile& file)
         }
     }
     CoreNetwork core(builder, rate, rate);
+    // A quorum at one place would never meet what was measured.
+    const uint32_t servers = builder.Options().servers;
+    const bool keepsServersApart = file.LacksPlacesFor(servers);
     ForEachWay(builder, [&](uint32_t from, uint32_t to) {
-        const MeasuredWay& way = ways[places[from - 1] * file.places.size() + places[to - 1]];
+        const bool standTogether = (from - 1) % servers == (to - 1) % servers;
+        const uint32_t end =
+            keepsServersApart && !standTogether ? 1 - places[from - 1] : places[to - 1];
+        const MeasuredWay& way = ways[places[from - 1] * file.places.size() + end];
         core.SetWay(from, to, way.least, way.rest);
     });
 }
@@ -140,8 +146,10 @@ BuildFromRecording(ConsensusTopologyBuilder& builder, const TopologyFile& file)
         for (uint32_t b = a + 1; b <= hosts; ++b, ++path)
         {
             const double from = std::fmod(start + period * path / paths, period);
+            const std::size_t pair = path % file.samples.size();
+            const Time own = file.periods[pair];
             const MeasuredWay way =
-                Replay(file.samples[path % file.samples.size()], file.period, Seconds(from));
+                Replay(file.samples[pair], own, Seconds(from * (own.GetSeconds() / period)));
             const Ptr<NetemProcess> process = way.rest.front(); // a stall stops both directions
             builder.AddRandom([process](int64_t stream) { return process->AssignStreams(stream); });
             core.SetWay(a, b, way.least, way.rest);

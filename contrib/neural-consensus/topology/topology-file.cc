@@ -96,6 +96,12 @@ TopologyFile::NamesHosts() const
 }
 
 bool
+TopologyFile::LacksPlacesFor(uint32_t servers) const
+{
+    return form == Form::TRACE && places.size() == 2 && servers > 2;
+}
+
+bool
 IsTopologyFile(const std::string& name)
 {
     return name.find_first_of("./") != std::string::npos || !PrefixOf(name).empty();
@@ -149,15 +155,15 @@ ReadTopologyFile(const std::string& name, uint32_t servers)
     }
     if (!in.Gaps().empty())
     {
-        std::cerr << path << ": " << in.Gaps() << std::endl;
-    }
-    for (const std::string& note : parser.Notes())
-    {
-        std::cerr << path << ": " << note << std::endl;
+        file.notes.insert(file.notes.begin(), in.Gaps());
     }
     if (!file.alike.empty())
     {
-        std::cerr << path << ": " << file.alike << " are one place" << std::endl;
+        file.notes.push_back(file.alike + " are one place");
+    }
+    for (const std::string& note : file.notes)
+    {
+        std::cerr << path << ": " << note << std::endl;
     }
     return file;
 }
@@ -166,9 +172,14 @@ TopologyFile
 StretchOf(TopologyFile file, double from, double to)
 {
     const Time whole = file.period;
-    for (NetemSamples& samples : file.samples)
+    for (std::size_t i = 0; i < file.samples.size(); ++i)
     {
-        file.period = Cut(samples, whole, from, to);
+        Time& period = file.periods.empty() ? file.period : file.periods[i];
+        period = Cut(file.samples[i], file.periods.empty() ? whole : period, from, to);
+    }
+    if (!file.periods.empty())
+    {
+        file.period = std::ranges::max(file.periods);
     }
     for (RecordedRadio& radio : file.radios)
     {

@@ -66,17 +66,22 @@ struct TopologyFile
     /// Of a trace: by from * places + to, in order of time; empty on the diagonal. Of a recording:
     /// pair by pair.
     std::vector<NetemSamples> samples;
-    Time period;                       //!< of a trace or recording: then it begins anew
+    Time period; //!< of a trace, or of a recording's longest pair: then it begins anew
+    std::vector<Time> periods;         //!< of a recording, that of each pair
     std::vector<RecordedRadio> radios; //!< of the form RADIOS, in the order of observer and target
     /// Of a matrix or a trace: "A > B" where the file has no number and the way back stands in.
     std::vector<std::string> gaps;
-    std::string alike; //!< the first two spellings of one place, as "Rome and ROME"
+    std::vector<std::string> notes; //!< on what a user might not expect of its reading
+    std::string alike;              //!< the first two spellings of one place, as "Rome and ROME"
 
     /**
      * @param id a host's
      * @return the place that the file names after this host, if any
      */
     std::optional<uint32_t> PlaceOf(uint32_t id) const;
+
+    /** @return whether it is a trace of two places, one of which would get half of the servers */
+    bool LacksPlacesFor(uint32_t servers) const;
 
     /** @return whether places are named after hosts, as 1 or server-1. */
     bool NamesHosts() const;

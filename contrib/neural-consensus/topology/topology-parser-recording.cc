@@ -5,12 +5,12 @@
 #include "topology-parser.h"
 
 #include <algorithm>
+#include <format>
 #include <iterator>
 #include <limits>
 #include <list>
 #include <numeric>
 #include <optional>
-#include <sstream>
 #include <string>
 #include <utility>
 
@@ -175,7 +175,7 @@ TopologyParser::ReadSeries(const Row& header)
 {
     codec::RecordingTable table(m_lines, m_table, header);
     const codec::Recording recording(m_file.name, table, m_comment, [this] { CheckSize(); });
-    m_notes = recording.Notes();
+    m_file.notes = recording.Notes();
     if (recording.Pairs().empty())
     {
         Reject("no heartbeat, expected some");
@@ -213,7 +213,7 @@ TopologyParser::ParseRecording(const Row& header)
     }
     else
     {
-        CutToShortest(series);
+        KeepPairs(series);
     }
 }
 
@@ -244,35 +244,23 @@ TopologyParser::CompleteSeries(std::vector<Sample>& samples, const std::string& 
     }
 }
 
-/** Keeps the series for paths, which all begin anew where the shortest one does. */
+/** Keeps the series for paths, each of which begins anew at its own end. */
 void
-TopologyParser::CutToShortest(std::vector<std::vector<Sample>>& series)
+TopologyParser::KeepPairs(std::vector<std::vector<Sample>>& series)
 {
-    m_file.period = Time::Max();
-    for (const std::vector<Sample>& samples : series)
-    {
-        m_file.period = std::min(m_file.period, PeriodOf(samples));
-    }
-    const auto isLater = [end = m_file.period.GetTimeStep()](const Sample& sample) {
-        return sample.at >= end;
-    };
-    std::size_t all = 0;
-    std::size_t leftOut = 0;
     for (std::vector<Sample>& samples : series)
     {
-        const auto later = std::find_if(samples.begin(), samples.end(), isLater);
-        all += samples.size();
-        leftOut += samples.end() - later;
-        samples.erase(later, samples.end());
+        m_file.periods.push_back(PeriodOf(samples));
         m_file.samples.emplace_back(std::move(samples));
     }
-    if (100 * leftOut >= all) // pairs that were recorded together differ by less
+    const auto [shortest, longest] = std::ranges::minmax(m_file.periods);
+    m_file.period = longest;
+    if (2 * shortest < longest)
     {
-        std::ostringstream note;
-        note << "all pairs are cut to the " << m_file.period.GetSeconds()
-             << " s of the shortest, which leaves out " << (100 * leftOut + all / 2) / all
-             << " % of the heartbeats; for round trips, radios:FILE uses all";
-        m_notes.push_back(note.str());
+        m_file.notes.push_back(std::format("one pair lasts only {:g} s of the {:g} s, so its paths "
+                                           "begin anew more often",
+                                           shortest.GetSeconds(),
+                                           longest.GetSeconds()));
     }
 }
 

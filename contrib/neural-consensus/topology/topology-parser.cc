@@ -75,7 +75,10 @@ TopologyParser::Reject(const std::string& what) const
 void
 TopologyParser::Reject(const std::string& what, std::size_t line) const
 {
-    throw std::invalid_argument(m_file.name + ":" + std::to_string(line) + ": " + what);
+    throw std::invalid_argument(
+        m_file.name + ":" + std::to_string(line) + ": " + what +
+        (m_mayHideNames ? "; a # begins a comment, so put a name with one into double quotes"
+                        : ""));
 }
 
 void
@@ -104,12 +107,6 @@ TopologyParser::CheckSize() const
         Reject("the file is too long, expected at most " + std::to_string(m_mostBytes >> 20) +
                " MiB");
     }
-}
-
-const std::vector<std::string>&
-TopologyParser::Notes() const
-{
-    return m_notes;
 }
 
 /** Reads the next row, which has as many cells as the header. */
@@ -311,6 +308,7 @@ TopologyParser::Parse()
         RejectHeader(header);
     }
     m_width = header.size();
+    m_mayHideNames = IsMatrix(header) && m_table.MayHideCells();
     const auto checked = [this](const TableColumns& columns) {
         if (!columns.WhatIsWrong().empty())
         {
@@ -351,12 +349,18 @@ TopologyParser::Parse()
                 (id == 1 ? " or " + names : ", " + names + ", or " + fewer));
         }
     }
-    if (m_file.form == TopologyFile::Form::TRACE && m_file.places.size() < m_servers)
+    if (m_file.LacksPlacesFor(m_servers))
+    {
+        m_file.notes.push_back(
+            std::to_string(m_servers) +
+            " servers have 2 places, so all their paths are like the measured one");
+    }
+    else if (m_file.form == TopologyFile::Form::TRACE && m_file.places.size() < m_servers)
     {
         // A matrix has the delay within a place on its diagonal, but a trace has none.
-        m_notes.push_back(std::to_string(m_servers) + " servers share " +
-                          std::to_string(m_file.places.size()) +
-                          " places, and get a steady 0.1 ms within a place");
+        m_file.notes.push_back(std::to_string(m_servers) + " servers share " +
+                               std::to_string(m_file.places.size()) +
+                               " places, and get a steady 0.1 ms within a place");
     }
     return std::move(m_file);
 }

@@ -44,9 +44,6 @@ class TopologyParser
     /** @param comment of the file's gzip data, which tells a recording of watch-hosts */
     void SetComment(std::string comment);
 
-    /** @return what the user should know of how the file was read */
-    const std::vector<std::string>& Notes() const;
-
     TopologyFile Parse();
 
   private:
@@ -88,7 +85,7 @@ class TopologyParser
     void ParseRecording(const Row& header);
     std::vector<std::vector<Sample>> ReadSeries(const Row& header);
     void CompleteSeries(std::vector<Sample>& samples, const std::string& hosts) const;
-    void CutToShortest(std::vector<std::vector<Sample>>& series);
+    void KeepPairs(std::vector<std::vector<Sample>>& series);
     void CheckSize() const;
     void ParseTrace(const codec::TableColumns& columns, int64_t ways);
     int64_t Moment(const std::string& text);
@@ -105,7 +102,7 @@ class TopologyParser
     bool m_hasRoundTrips{false};
     bool m_hasRadios{false};
     std::string m_comment;
-    std::vector<std::string> m_notes;
+    bool m_mayHideNames{false}; //!< whether the comment behind the header may be more of it
     std::vector<std::size_t> m_mentions; //!< how often each place was named
     TopologyFile m_file;
     bool m_hasExactNames{false};              //!< whether letter case tells places apart

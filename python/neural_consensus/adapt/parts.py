@@ -97,12 +97,15 @@ class Classifier(Part):
             return PythonRecipe(start)
         return recipes.tuned_classifier(start, self.workshop.minutes)
 
+    def training_samples(self) -> list[Sample]:
+        sizes = self.workshop.comparison
+        return self.workshop.training_samples(sizes.duration_s, min(sizes.warm_up_s, runs.FEATURE_MEMORY_S),
+                                              multiple=runs.RUNS_OF_A_ROUND)
+
     def train(self, *starts: Path | None) -> list[Path]:
-        workshop, sizes = self.workshop, self.workshop.comparison
-        samples = workshop.training_samples(sizes.duration_s, min(sizes.warm_up_s, runs.FEATURE_MEMORY_S),
-                                            multiple=runs.RUNS_OF_A_ROUND)
+        workshop = self.workshop
         jobs = [workshop.job_of(sample, *sample.observations, *runs.faults_to_train_on(sample))
-                for sample in samples]
+                for sample in self.training_samples()]
         return workshop.trained(self.name, list(map(self.recipe_of, starts)),
                                 [f"--data={job.place}" for job in jobs], jobs)
 

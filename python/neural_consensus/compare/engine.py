@@ -10,7 +10,7 @@ from pathlib import Path
 import pandas as pd
 
 from neural_consensus.compare import baselines
-from neural_consensus.compare.baselines import BEST_TIMEOUT, SLOW_SIDE, Tuning
+from neural_consensus.compare.baselines import BEST_PHI, BEST_TIMEOUT, SLOW_SIDE, Tuning
 from neural_consensus.compare.comparison import WITH_FEATURES, Comparison
 from neural_consensus.compare.figures import NO_VALUE, TARGET, Estimate, Figure, Figures, estimates_of
 from neural_consensus.compare.frontier import Point, points_of
@@ -18,6 +18,7 @@ from neural_consensus.compare.runs import Run, Sample, samples_of
 from neural_consensus.compare.scoring.score import CLUSTER, ORACLE, Score, label_of, summary_of
 from neural_consensus.compare.settings import NO_CLASSIFIER, SettingList, untuned_timeout, without_classifier
 from neural_consensus.importers.program import stop
+from neural_consensus.sweep.outlook import Outlook, simulated_s
 from neural_consensus.sweep.plan import digest_of
 from neural_consensus.sweep.runner import Job, Runner
 
@@ -26,6 +27,7 @@ RAFT = f"Raft{ALONE}"
 OPERATOR = "operator's rule"
 WITHOUT_CLASSES = "neural:classes=0"  # shows what acting owes to the classifier
 ALL_CASES = "all cases"
+USUAL_SERVERS = 5
 HERE = Path(__file__).parent
 SCORING = [HERE / "settings.py", *sorted(HERE.glob("scoring/*.py"))]  # a change makes kept scores stale
 
@@ -84,7 +86,7 @@ def first_runs(sample: Sample) -> Iterator[Run]:
         yield from sample.faults()
 
 
-def runs_with_baselines(sample: Sample, lineup: Mapping[str, str], tuning: Tuning) -> Iterator[Run]:
+def runs_with_baselines(sample: Sample, lineup: Mapping[str, str], servers: int) -> Iterator[Run]:
     """The slow side of a cliff takes part only in the question of speed."""
     comparison = sample.comparison
     claimed = [text for name, text in lineup.items() if not name.endswith(SLOW_SIDE)]
@@ -96,7 +98,7 @@ def runs_with_baselines(sample: Sample, lineup: Mapping[str, str], tuning: Tunin
     if comparison.asks("speed"):
         yield from sample.healthy_of(lineup.values())
         for kind in comparison.outages:
-            yield from sample.outages_in_turn(kind, tuning.cluster.servers, list(lineup.values()))
+            yield from sample.outages_in_turn(kind, servers, list(lineup.values()))
     if comparison.asks("waits") and sample.case.has_waits:
         for text in [*sample.detectors, *classical]:
             yield sample.waits(text, [f"--act-on={text}"])
@@ -105,6 +107,13 @@ def runs_with_baselines(sample: Sample, lineup: Mapping[str, str], tuning: Tunin
         has_neural = "neural" in map(label_of, comparison.detectors.values())
         for text in dict.fromkeys([*sample.detectors, *tuned, *([WITHOUT_CLASSES] if has_neural else [])]):
             yield sample.foresight(text, [f"--act-on={text}"])
+
+
+def expected_runs(sample: Sample) -> Iterator[Run]:
+    """Like those with the baselines, before any is tuned."""
+    comparison = sample.comparison
+    lineup = {name: f"baseline-{name}" for name in (untuned_name(comparison), BEST_TIMEOUT, BEST_PHI)}
+    return runs_with_baselines(sample, lineup, int(sample.case.value_of("nodes") or USUAL_SERVERS))
 
 
 def figures_of(comparison: Comparison, case: str, scores: pd.DataFrame,
@@ -148,7 +157,10 @@ class Engine:
 
     def compare(self) -> Result:
         runs = [run for sample in self.samples for run in first_runs(sample)]
-        if self.comparison.questions == ("warnings",) and not self.comparison.lists:
+        needs_baselines = self.comparison.questions != ("warnings",) or self.comparison.lists
+        later = [run for sample in self.samples if needs_baselines for run in expected_runs(sample)]
+        self.runner.outlook = Outlook(sum(simulated_s(run.options) for run in runs + later))
+        if not needs_baselines:
             self.simulate("Runs with faults", runs)
             return Result(self.comparison, {}, {}, self.pool({}), self.pool_warnings())
         is_neural = any(label_of(text) in WITH_FEATURES for text in self.comparison.detectors.values())
@@ -158,7 +170,8 @@ class Engine:
         tunings = self.tune()
         lineups = baselines_of(self.comparison, tunings)
         runs = [run for sample in self.samples
-                for run in runs_with_baselines(sample, lineups[sample.case.name], tunings[sample.case.name])]
+                for run in runs_with_baselines(sample, lineups[sample.case.name],
+                                               tunings[sample.case.name].cluster.servers)]
         self.simulate("Beside the baselines (2 of 2)", runs)
         return Result(self.comparison, tunings, lineups, self.pool(lineups), self.pool_warnings(lineups),
                       self.frontier(tunings))

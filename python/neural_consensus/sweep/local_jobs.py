@@ -7,7 +7,7 @@ import shlex
 import shutil
 import signal
 import subprocess
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 from typing import IO
 
@@ -27,7 +27,8 @@ def write_scripts(folder: Path, jobs: Sequence[Commands], *last: str) -> list[Pa
     return scripts
 
 
-def run(label: str, jobs: Sequence[Commands], at_once: int, folder: Path, log: IO[str]) -> bool:
+def run(label: str, jobs: Sequence[Commands], at_once: int, folder: Path, log: IO[str],
+        remark: Callable[[int], str] | None = None) -> bool:
     """Whether the jobs came to their end. If told to stop, it first stops them."""
     listing = folder / "commands/list"
     listing.write_bytes(b"\0".join(map(bytes, write_scripts(listing.parent, jobs, "echo done"))))
@@ -52,7 +53,7 @@ def run(label: str, jobs: Sequence[Commands], at_once: int, folder: Path, log: I
             interruption.react()
         assert process.stdout is not None
         try:
-            show(label, logged(process.stdout))
+            show(label, logged(process.stdout), remark)
         except OSError:  # no room for the log
             interruption.react()
             raise

@@ -9,7 +9,7 @@ import shlex
 import shutil
 import sys
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple, NoReturn
 
@@ -19,6 +19,7 @@ from neural_consensus.programs import shipped_with
 from neural_consensus.sweep import local_jobs, plan, slurm_jobs, used_files
 from neural_consensus.sweep.job_array import JobArray
 from neural_consensus.sweep.job_options import JOBS_ON_SLURM
+from neural_consensus.sweep.outlook import Outlook, simulated_s
 from neural_consensus.sweep.resources import resources_in
 from neural_consensus.sweep.trials import ALLOW_UNUSED
 
@@ -123,6 +124,7 @@ class Runner:
         except OSError:
             pass  # the file system has no locks, like some mounts of Lustre
         self.build = f"{os.path.realpath(simulator)} {plan.digest_of(simulator)}"
+        self.outlook: Outlook | None = None  # of a call with several steps
         self._made: set[Path] = set()  # by this call
         self._resources = resources_in(getattr(given, "resource", []))
 
@@ -158,7 +160,8 @@ class Runner:
             self._remove_outdated(runs)
         to_do = missing_of(runs)
         print(f"{label}: {counted(len(runs))}, {len(to_do)} to do", flush=True)
-        came_to_end, causes = self._make(label, to_do) if to_do else (True, {})
+        remark = self._watch(runs, to_do)
+        came_to_end, causes = self._make(label, to_do, remark) if to_do else (True, {})
         for place in filter(is_complete, (run.place for run in to_do)):
             states = used_files.states_in(place)
             used_files.keep(place, states)
@@ -182,17 +185,30 @@ class Runner:
         return ["bash", str(HERE / "run.sh"), str(run.place), shlex.join(run.then), self.simulator,
                 ALLOW_UNUSED, *plan.with_stack(run.options, shipped_with(self.simulator))]
 
-    def _make(self, label: str, runs: Sequence[Job]) -> tuple[bool, Mapping[Path, str]]:
+    @property
+    def _at_once(self) -> int:
+        return self.given.jobs or (JOBS_ON_SLURM if self.given.slurm else len(os.sched_getaffinity(0)))
+
+    def _in_jobs(self, runs: Sequence[Job]) -> list[Sequence[Job]]:
+        size = self.given.per_job
+        return [runs[start:start + size] for start in range(0, len(runs), size)]
+
+    def _watch(self, runs: Sequence[Job], to_do: Sequence[Job]) -> Callable[[int], str] | None:
+        if not self.outlook:
+            return None
+        jobs_s = [sum(simulated_s(run.options) for run in job) for job in self._in_jobs(to_do)]
+        kept_s = sum(simulated_s(run.options) for run in runs) - sum(jobs_s)
+        return self.outlook.watch(kept_s, jobs_s, self._at_once)
+
+    def _make(self, label: str, runs: Sequence[Job],
+              remark: Callable[[int], str] | None) -> tuple[bool, Mapping[Path, str]]:
         """Returns whether no interruption came, and by run why its job on Slurm has ended early."""
         for run in runs:
             (run.place / "errors.txt").unlink(missing_ok=True)
-        given = self.given
-        jobs = [{run.place: self._command_of(run) for run in runs[start:start + given.per_job]}
-                for start in range(0, len(runs), given.per_job)]
+        jobs = [{run.place: self._command_of(run) for run in job} for job in self._in_jobs(runs)]
         with (self.folder / LOG).open("w", buffering=1) as log:
-            if given.slurm:
-                at_once = given.jobs or JOBS_ON_SLURM
-                on_slurm = slurm_jobs.SlurmJobs(self.folder, self._resources, at_once, log)
-                return on_slurm.run(label, jobs), on_slurm.causes
-            at_once = given.jobs or len(os.sched_getaffinity(0))
-            return local_jobs.run(label, [list(job.values()) for job in jobs], at_once, self.folder, log), {}
+            if self.given.slurm:
+                on_slurm = slurm_jobs.SlurmJobs(self.folder, self._resources, self._at_once, log)
+                return on_slurm.run(label, jobs, remark), on_slurm.causes
+            commands = [list(job.values()) for job in jobs]
+            return local_jobs.run(label, commands, self._at_once, self.folder, log, remark), {}

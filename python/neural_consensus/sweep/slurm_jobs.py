@@ -5,7 +5,7 @@ import contextlib
 import re
 import shutil
 import time
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from pathlib import Path
 from typing import IO, NoReturn
 
@@ -141,10 +141,11 @@ class SlurmJobs:
         self.causes: dict[Path, str] = {}  # by run, why its job has ended early
         self._size = LARGEST_ARRAY
 
-    def run(self, label: str, jobs: Sequence[Runs]) -> bool:
+    def run(self, label: str, jobs: Sequence[Runs], remark: Callable[[int], str] | None = None) -> bool:
         """Whether the jobs came to their end. If told to stop, it first cancels them."""
         with Interruption() as interruption:
-            show(label, (f"{done} of {len(jobs)} steps" for done in self._ended(label, jobs, interruption)))
+            ended = self._ended(label, jobs, interruption)
+            show(label, (f"{done} of {len(jobs)} steps" for done in ended), remark)
         return not interruption.has_come
 
     def _ended(self, label: str, jobs: Sequence[Runs], interruption: Interruption) -> Iterator[int]:

@@ -8,7 +8,9 @@ from pathlib import Path
 
 from neural_consensus.adapt.decisions import UNUSABLE_NOISE
 from neural_consensus.compare.report.words import lines_of, number
-from neural_consensus.compare.scoring.diagnoses import ALL_INCIDENTS, CONGESTED, DIAGNOSED, FALSE_WHEN_HEALTHY
+from neural_consensus.compare.scoring.diagnoses import (ALL_INCIDENTS, CONGESTED, DIAGNOSED,
+                                                        FALSE_WHEN_HEALTHY,
+                                                        INCIDENTS_RIGHT)
 from neural_consensus.compare.scoring.suspicions import FALSE_POSITIVES
 from neural_consensus.texts import aligned, markdown, without_markup
 from neural_consensus.transfer.experiment import PRETRAINED, SCRATCH, label_of
@@ -78,8 +80,13 @@ def sentence_on(result: Result, target: str) -> str:
         share = text_of(result, result.at(SCRATCH, target, most).value)
         sentence += f" With {most:g}, it diagnoses {share} %, which may be fewer by chance."
     rules = [result.at(PRETRAINED, target, 0, OF_RULES + figure) for figure in (DIAGNOSED, ALL_INCIDENTS)]
-    return (f"{sentence} Alert rules diagnose {with_interval(result, rules[0], ' %')}, with "
-            f"{rules[1].value:.0f} incidents.")
+    sentence += (f" Alert rules diagnose {with_interval(result, rules[0], ' %')}, with "
+                 f"{rules[1].value:.0f} incidents.")
+    right = result.at(PRETRAINED, target, 0, INCIDENTS_RIGHT)
+    if math.isfinite(right.value):
+        sentence += (f" Among faults, {with_interval(result, right, ' %')} of the unchanged model's "
+                     "incidents are right.")
+    return sentence
 
 
 def cell_of(result: Result, source: str, target: str, minutes: float, has_interval: bool) -> str:

@@ -10,8 +10,11 @@ import pandas as pd
 
 from neural_consensus.adapt.parts import Classifier, Forecast
 from neural_consensus.adapt.recorded import BLOCKS, RecordedForecast
+from neural_consensus.adapt.runs import of_classifiers
 from neural_consensus.adapt.workshop import TEST
 from neural_consensus.compare.report.words import short_names
+from neural_consensus.compare.runs import samples_of
+from neural_consensus.sweep.outlook import Outlook, simulated_s
 
 PRETRAINED, SCRATCH = "pretrained", "scratch"
 SEEDS_OF_A_RUN = 2000  # of the simulator: the first half is for targets, and the second for sources
@@ -23,6 +26,25 @@ Network = Classifier | Forecast  # the part that is trained, on one case
 def label_of(source: str, minutes: float) -> str:
     """Of a model, in the column `detector` of the scores."""
     return f"{source} after {minutes:g} minutes"
+
+
+def training_s(network: Network, minutes: float) -> float:
+    """The simulated seconds of the data for so many minutes."""
+    if isinstance(network, RecordedForecast):
+        return 0
+    if isinstance(network, Forecast):
+        return 60 * minutes
+    samples = replace(network, workshop=replace(network.workshop, minutes=minutes)).training_samples()
+    return sum(sample.warm_up_s + sample.comparison.duration_s for sample in samples)
+
+
+def testing_s(network: Network) -> float:
+    """The simulated seconds in which one seed tests all models."""
+    sizes = network.workshop.comparison
+    if isinstance(network, Forecast):
+        return 0 if isinstance(network, RecordedForecast) else sizes.warm_up_s + sizes.duration_s
+    lineup = replace(sizes, seeds=range(1), detectors={name: name for name in ("neural", *network.baselines)})
+    return sum(simulated_s(run.options) for run in of_classifiers(samples_of(lineup)[0]))
 
 
 @dataclass(frozen=True)
@@ -77,7 +99,18 @@ class Experiment:
         # A single seed on a recording gets its intervals from the blocks.
         return scores.assign(network=target, seed=run if self.runs > 1 else scores.seed)
 
+    @property
+    def planned_s(self) -> float:
+        """The simulated seconds of all runs, roughly."""
+        sources = [each for each in self.sources.values() if not isinstance(each, Path)]
+        of_seed = sum(training_s(source, source.workshop.minutes) for source in sources)
+        for target in self.targets.values():
+            of_seed += testing_s(target) + sum(training_s(target, minutes) for minutes in self.minutes)
+        return self.runs * of_seed
+
     def scores(self) -> pd.DataFrame:
+        runner = next(iter(self.targets.values())).workshop.runner
+        runner.outlook = Outlook(self.planned_s, ", and the time to train")
         tables = []
         for run in range(self.runs):
             files = {name: self.file_of(name, run) for name in self.sources}

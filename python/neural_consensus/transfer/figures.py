@@ -15,14 +15,14 @@ from neural_consensus.adapt.parts import CLASSIFIER
 from neural_consensus.adapt.runs import ALERT_RULES
 from neural_consensus.compare.figures import FIGURES, NO_VALUE, estimate_of
 from neural_consensus.compare.scoring.diagnoses import (ALL_INCIDENTS, CONGESTED, DIAGNOSED, FALSE_SECONDS,
-                                                        FALSE_WHEN_HEALTHY)
+                                                        FALSE_WHEN_HEALTHY, INCIDENTS_RIGHT)
 from neural_consensus.compare.scoring.forecasts import TIMEOUT
 from neural_consensus.compare.scoring.suspicions import DETECTION, FALSE_POSITIVES
 from neural_consensus.importers.program import stop
 from neural_consensus.intervals import jackknife_interval, mean_interval, paired_interval
 from neural_consensus.transfer.experiment import PRETRAINED, SCRATCH, Experiment, label_of
 
-OF_CLASSIFIERS = (DIAGNOSED, ALL_INCIDENTS, FALSE_WHEN_HEALTHY, CONGESTED, FALSE_SECONDS)
+OF_CLASSIFIERS = (DIAGNOSED, ALL_INCIDENTS, FALSE_WHEN_HEALTHY, CONGESTED, FALSE_SECONDS, INCIDENTS_RIGHT)
 GAIN = "named_minus_pretrained"  # on the same faults as the unchanged pretrained model
 OF_TIMEOUT = "best_timeout_s"  # beside the unchanged pretrained model
 OF_RULES = "alert_rules_"  # begins the figures of the alert rules, which stand there too
@@ -58,6 +58,8 @@ def of_classifiers(experiment: Experiment, target: str, scores: pd.DataFrame) ->
 
     def value_of(detector: str, figure: str) -> Value:
         rows = by_seed[(by_seed.detector == detector) & (by_seed.figure == figure)]
+        if rows.whole.sum() == 0:  # no incident, so none is right or wrong
+            return Value(NO_VALUE)
         return Value(*estimate_of(rows, FIGURES["classes"][figure])[:3])
 
     def faults_of(source: str, minutes: float) -> pd.DataFrame:

@@ -119,7 +119,7 @@ TEST(MakeFailureDetector, NamesWhatIsWrong)
     says(ErrorOf("phi-gaussian", {{"timeout", "1"}}),
          "expected one of first, gossip, min-std, pause");
     for (const char* bad :
-         {"", "abc", "-1s", "0", "0ms", "nan", "inf", "1e300h", "5 ms", "5parsecs"})
+         {"", "abc", "-1s", "0", "0ms", "nan", "inf", "1e300h", "5 5ms", "5parsecs"})
     {
         says(ErrorOf("fixed-timeout", {{"timeout", bad}}),
              "timeout=" + std::string(bad) + ", expected a time above 0");

@@ -100,7 +100,7 @@ TEST(IncidentJudge, ComparesClassPlaceCauseAndTime)
          "partly right: link 2-3 slow"},
         {"pause@10s+10s:node=2",
          {{{11s, 20s}, Class::CRASHED, 2}},
-         "partly right: 2 paused (not identifiable)"},
+         "partly right: 2 paused (looks like another fault)"},
         {"clock-skew@10s+10s:node=2", {{{11s, 20s}, Class::SLOW, 2}}, "wrong: no fault"},
     });
 }
@@ -148,7 +148,7 @@ TEST(IncidentJudge, AnIncidentTellsOfNoFaultOfAnotherServerOnTheirSharedLink)
     ExpectTruths({
         {"omission@5s+20s:node=2,loss=0.001 slow-link@10s+10s:node=3,delay=200ms",
          {{{11s, 20s}, Class::SLOW, 3, {}, Cause::LINK}},
-         "missed: 2 slow: link (not identifiable); right, after 1.0 s"},
+         "missed: 2 slow: link (too faint); right, after 1.0 s"},
         {"slow-link@10s+30s:node=2,delay=200ms slow-link@19s+21s:node=3,delay=200ms",
          {{{21s, 40s}, Class::SLOW, 2, {}, Cause::LINK},
           {{30s, 40s}, Class::SLOW, 3, {}, Cause::LINK}},
@@ -220,7 +220,7 @@ TEST(IncidentJudge, WordsAboutAnOutageHaveToBeTrueWhenTheyAreSaid)
         {"host-crash@33s+2s:node=2",
          {KnownAt(35100ms, With(Incident::Detail::RESTARTED, {{34s, 35s}, Class::CRASHED, 2}))},
          "right, after 2.1 s"},
-        {"pause@10s+25s:node=2", {told}, "partly right: 2 paused (not identifiable)"},
+        {"pause@10s+25s:node=2", {told}, "partly right: 2 paused (looks like another fault)"},
         {"pause@10s+25s:node=2", {KnownAt(35100ms, told)}, "wrong: 2 ran again from 35.0 s"},
     });
 }

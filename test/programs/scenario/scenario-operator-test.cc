@@ -54,7 +54,7 @@ TEST(ScenarioOperator, OperationsAreListedInTheSummaryWithTheTimesAtWhichTheyWer
         "consensus-scenario --quiet --duration=20s --voters=3 --out=" + (folder / "r") +
         " --operation=transfer@12s:node=5 --operation=add@5s:node=4"
         " --operation=add@5s:node=5 --operation=remove@9s:node=1"
-        " --operation=remove@19999ms:node=2 --check-invariants");
+        " --operation=remove@19999.99ms:node=2 --check-invariants");
     ASSERT_EQ(result.status, 0) << result.errors;
     const auto summary = nlohmann::json::parse(ReadAll(folder / "r/summary.json"));
     EXPECT_EQ(summary["options"]["voters"], "3");
@@ -64,7 +64,7 @@ TEST(ScenarioOperator, OperationsAreListedInTheSummaryWithTheTimesAtWhichTheyWer
                                  "add@5.0s:node=5",
                                  "remove@9.0s:node=1",
                                  "transfer@12.0s:node=5",
-                                 "remove@19.999s:node=2"};
+                                 "remove@19.99999s:node=2"};
     double last = 5;
     for (std::size_t i = 0; i < 5; ++i)
     {
@@ -84,12 +84,12 @@ TEST(ScenarioOperator, OperationsThatWereNotDoneAreNamedWithTheReason)
     const auto result =
         RunProgramLine("consensus-scenario --duration=10s --operation=transfer@4s:node=1"
                        " --fault=host-crash@5s:node=2,exact=1 --operation=transfer@6s:node=2"
-                       " --operation=remove@9999ms:node=3");
+                       " --operation=remove@9999.99ms:node=3");
     ASSERT_EQ(result.status, 0) << result.errors;
     EXPECT_TRUE(
         HasLine(result.output,
                 "Not done: transfer@6\\.0s:node=2 \\(no server took over within an election "
                 "timeout\\)\n"
-                "Not done: remove@9\\.999s:node=3 \\(not before the end of the run\\)"))
+                "Not done: remove@9\\.99999s:node=3 \\(not before the end of the run\\)"))
         << result.output;
 }

@@ -74,7 +74,10 @@ TEST(ScenarioSwim, ACrashIsInSuspicionsAndSummaryBesideWhatItCosts)
     EXPECT_GT(swim["bytes_per_s"], 70);
     EXPECT_LT(swim["bytes_per_s"], 120);
     EXPECT_GT(timeout["bytes_per_s"], 5000);
-    EXPECT_EQ(swim["pair_hours"], timeout["pair_hours"]);
+    // Its grace after the restart is 4 s longer, for the eight pairs with that server.
+    EXPECT_NEAR(3600 * (timeout["pair_hours"].get<double>() - swim["pair_hours"].get<double>()),
+                8 * 4,
+                1e-6);
 }
 
 TEST(ScenarioSwim, WithoutItNothingSpeaksOfIt)
@@ -92,8 +95,9 @@ TEST(ScenarioSwim, WithoutItNothingSpeaksOfIt)
 TEST(ScenarioSwim, TheSameSeedGivesTheSameBytes)
 {
     const TemporaryFolder folder;
-    const std::string line = "consensus-scenario --quiet --duration=40s --loss=0.05 --nodes=7 "
-                             "--random-faults --detector=swim --RngRun=3 --out=";
+    const std::string line =
+        "consensus-scenario --quiet --duration=40s --loss=0.05 --nodes=7 "
+        "--fault=host-crash@30s --random-faults --detector=swim --RngRun=3 --out=";
     for (const char* name : {"a", "b"})
     {
         const auto result = RunProgramLine(line + (folder / name));

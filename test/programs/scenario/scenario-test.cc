@@ -103,7 +103,8 @@ TEST(Scenario, AFolderThatIsUsedAgainKeepsNoFileOfTheEarlierRun)
     {
         EXPECT_TRUE(name == "summary.json" || name == "faults.csv" || name == "labels.csv" ||
                     name == "roles.csv" || name == "suspicions.csv" || name == "history.ndjson" ||
-                    name == "proofs.csv")
+                    name == "proofs.csv" || name == "clients.csv" || name == "commits.csv" ||
+                    name == "downtime.csv")
             << name;
     }
 }

@@ -245,9 +245,9 @@ class OwnTopology(Tools):
         return subprocess.run([self.PROGRAM, *options], cwd=self.place, capture_output=True, text=True)
 
     def test_its_options_are_in_the_help_and_in_the_summary_which_repeats_the_run(self):
-        self.assertRegex(self.call("--help").stdout, r"--trunk-delay VALUE \(=0.003s\) +one-way delay")
+        self.assertRegex(self.call("--help").stdout, r"--trunk-delay VALUE \(=\+3ms\) +one-way delay")
         usual = self.simulate("--duration=5s")
-        self.assertEqual((usual["options"]["racks"], usual["options"]["trunk-delay"]), ("2", "0.003s"))
+        self.assertEqual((usual["options"]["racks"], usual["options"]["trunk-delay"]), ("2", "+3ms"))
         slow = self.simulate("--duration=5s", "--racks=3", "--trunk-delay=20ms")
         self.assertIn("--racks=3 --trunk-delay=20ms", slow["command"])
         self.assertGreater(slow["clients"]["latency_s"]["p50"], 0.04)
@@ -255,7 +255,8 @@ class OwnTopology(Tools):
         self.assertEqual(self.files_of("again"), self.files_of("run"))
 
     def test_a_wrong_value_and_an_option_that_it_does_not_apply_are_refused(self):
-        for option in ("--racks=0", "--trunk-delay=soon", "--link-delay=300ms", "--distance=9",
+        for option in ("--racks=0", "--racks=many", "--trunk-delay=soon", "--link-delay=300ms",
+                       "--distance=9",
                        "--tcp-flows=1", "--random-network"):
             with self.subTest(option):
                 run = self.call(option)
@@ -270,8 +271,11 @@ class OwnTopology(Tools):
         self.assertEqual(self.recorded("racks"), {"1", "3"})
 
     def test_compare_passes_its_options_on(self):
-        self.tool("compare", f"--program={self.PROGRAM}", "--racks=3", "--nodes=3", "--question=classes",
-                  "--runs=1", "--warm-up=1s", "--duration=10s", "--without=lstm,alert-rules")
+        done = self.tool("compare", f"--program={self.PROGRAM}", "--racks=3", "--nodes=3",
+                         "--question=classes",
+                         "--runs=1", "--warm-up=1s", "--duration=30s", "--without=lstm,alert-rules")
+        self.assertRegex(done.stdout, r"(?s)all will take about \d.*\(2 of 2\)")
+        self.assertRegex(" ".join(done.stdout.split()), r"incidents that are right is \d+ % for neural")
         self.assertEqual(self.recorded("racks"), {"3"})
 
 

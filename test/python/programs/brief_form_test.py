@@ -114,7 +114,7 @@ class BriefForm(Runs):
         self.assertIn("The faults, as neural saw them:", self.printed)
         by_name = {cells[0]: cells[1:] for cells in lines}
         self.assertEqual(by_name["fixed-timeout:timeout=2s"], ["1 of 1", "1.9 s", "0", "0", "-", "-", "-"])
-        self.assertEqual(by_name["neural"][-3:], ["1 of 1", "0", "1"])
+        self.assertEqual(by_name["neural"][-3:], ["1 of 1", "0", "1 of 1"])
 
     def test_one_line_says_what_classifies_and_what_raises_suspicions(self):
         for detector, line in {

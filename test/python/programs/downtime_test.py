@@ -5,6 +5,7 @@ from simulating import Runs
 
 CLIENT = "--ns3::RaftClientApplication::"
 CRASH = "--fault=host-crash@5s:node=leader"
+LONG_START = "--fault=minority-crash@0s+15s:count=2"
 OVERLOAD = ("--link-rate=1Mbps", f"{CLIENT}ValueSize=40000")
 
 
@@ -19,7 +20,8 @@ class Downtime(Runs):
                                         "--fault=partition@5s:cut=1-3/1-4/5-3/5-4",  # between its halves
                                         "--fault=host-crash@15s+3s:node=leader")
                 self.assertLess(summary["clients"]["latency_s"]["max"], 0.01)
-                self.assertLess(summary["raft"]["downtime_s"], 0.001, "one election, after the twin's start")
+                self.assertLess(summary["raft"]["downtime_s"], 0.001 + summary["clients"]["latency_s"]["max"],
+                                "one election, and the wait of the write that shows the twin at work")
                 self.assertIsNone(summary["faults"][2]["failover_done"])
 
     def test_a_cluster_that_answers_almost_nothing_is_down(self):
@@ -45,19 +47,29 @@ class Downtime(Runs):
     def test_a_failover_keeps_its_length_whatever_the_retries(self):
         for retry in ("0s", "50ms", "1s", "3s", "10s"):
             for more in (["--topology=wan"], [f"{CLIENT}ClosedLoop=true", f"{CLIENT}ThinkTime=50ms"],
-                         ["--clients=4", "--request-rate=2"]):
+                         ["--clients=4", "--request-rate=2"], ["--clients=0", "--allow-unused"]):
                 with self.subTest(retry=retry, more=more):
                     summary = self.simulate("--duration=20s", CRASH, f"{CLIENT}RetryTimeout={retry}", *more)
                     self.assertEqual(summary["raft"]["downtime_s"], summary["faults"][0]["failover_s"])
 
-    def test_tendermint_is_down_without_its_quorum_and_has_no_figure_without_requests(self):
-        options = ("--protocol=tendermint", "--nodes=4", "--duration=20s", "--brief",
-                   *(f"--fault=host-crash@5s+8s:node={server}" for server in (2, 3)))
-        chain = self.simulate(*options)["tendermint"]
-        self.assertTrue(8 < chain["downtime_s"] <= chain["longest_pause_s"] + 0.01, chain)
-        self.assertIn("s of downtime in 20 s", self.printed)
-        self.assertIsNone(self.simulate(*options, "--clients=0")["tendermint"]["downtime_s"])
-        self.assertNotIn("downtime", self.printed)
+    def test_an_outage_has_the_same_length_with_any_clients(self):
+        crash = "--fault=minority-crash@{}+5s:count={}".format
+        for protocol, fault, least in [("tendermint", crash("10s", 2), 5), ("tendermint", LONG_START, 5),
+                                       ("raft", crash("10s", 3), 5),
+                                       ("raft", "--fault=pause@5s+0.5s:node=leader", 0.49)]:
+            with self.subTest(protocol=protocol, fault=fault):
+                options = (f"--protocol={protocol}", "--nodes=4", "--duration=30s", fault)
+                lengths = [self.simulate(*options, load)[protocol]["downtime_s"]
+                           for load in ("--clients=0", "--clients=1", "--clients=50", "--load-start=25s")]
+                self.assertGreater(min(lengths), least)
+                self.assertAlmostEqual(min(lengths), max(lengths), delta=0.1)  # a heartbeat of Raft
+
+    def test_answered_reads_hide_no_stall_of_the_writes(self):
+        raft = self.simulate("--ns3::RaftApplication::LeaderWritesFirst=true",
+                             "--ns3::NodeDisk::MedianLatency=2ms",
+                             "--fault=slow-disk@10s:node=leader,factor=10000")["raft"]
+        self.assertAlmostEqual(raft["downtime_s"], 50, delta=0.5)
+        self.assertEqual({row["kind"] for row in self.rows("run/downtime.csv")}, {"stall"})
 
     def test_a_run_that_ends_before_a_failover_has_no_failover_time(self):
         (crash,) = self.simulate("--duration=5.5s", CRASH)["faults"]

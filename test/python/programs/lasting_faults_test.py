@@ -114,7 +114,7 @@ class LastingFaults(Runs):
         removal = "--duration=20s --operation=remove@8s:node=4"
         self.assertEqual(self.diagnose("host-crash@2s:node=4", removal), [("4 crashed", "right")])
         self.assertAlmostEqual(float(self.incidents[0]["end_s"]), 38, delta=0.2)
-        self.assertIn("Operator: removed server 4 at 38.1 s", self.printed)
+        self.assertIn("Operator: removed server 4 at 38.0 s", self.printed)
         self.assertEqual(self.diagnose("host-crash@10s:node=4", removal), [])
         self.assertEqual(self.diagnose("partition@2s:groups=1.2.3|4.5", removal),
                          [("4, 5 cut off from 1, 2, 3", "right"), ("5 cut off from 1, 2, 3", "right")])

@@ -33,7 +33,7 @@ class NaturalSlowness(Runs):
         self.assertEqual({(row["congested"], row["baseless"]) for row in spells}, {("1", "0")})
         self.assertNotIn("adapt", self.printed)
 
-    def test_a_recorded_rise_explains_the_incident_and_stays_healthy_in_the_labels(self):
+    def test_a_recorded_rise_explains_the_incident_and_is_marked_in_the_labels(self):
         rows = ["time,from,to,rtt", "0,Oslo,Rome,4ms", "0,Oslo,Bern,4ms", "0,Rome,Bern,4ms",
                 "70,Oslo,Rome,200ms", "80,Oslo,Rome,4ms", "200,Oslo,Rome,4ms"]
         (self.place / "trace.csv").write_text("\n".join(rows))
@@ -46,8 +46,10 @@ class NaturalSlowness(Runs):
             for row in slow:
                 self.assertAlmostEqual(float(row["start_s"]), 70, delta=0.6)
                 self.assertAlmostEqual(float(row["end_s"]), 80, delta=0.6)
-            self.assertEqual({(row["label"], row["congested"]) for row in self.rows("run/labels.csv")},
-                             {("healthy", "0")})
+            labels = self.rows("run/labels.csv")
+            self.assertEqual({row["label"] for row in labels}, {"healthy"})
+            marked = [float(row["time_s"]) for row in labels if row["congested"] == "1"]
+            self.assertEqual((round(min(marked)), round(max(marked))), (70, 82))
 
     def test_the_load_explains_a_slow_leader(self):
         for self.stack in "direct", "ip":

@@ -3,9 +3,11 @@
 
 import json
 import os
+import re
 import shlex
+import shutil
 
-from simulating import Runs
+from simulating import ROOT, Runs
 
 CRASH = ["--duration=6s", "--fault=host-crash@4s:node=leader", "--detector=phi-gaussian"]
 
@@ -33,6 +35,43 @@ class RepeatedRuns(Runs):
                         "--topology=wan:Ireland,Tokyo,London --nodes=5"):
             with self.subTest(options):
                 self.assert_repeats(self.files(*CRASH, *options.split()))
+
+    def refusal_of_repeat(self):
+        run = self.call("--config=run/summary.json")
+        self.assertEqual((run.returncode, run.stderr.count("\n")), (2, 1), run.stderr)
+        return run.stderr
+
+    def test_a_changed_input_is_refused_until_the_command_line_names_one(self):
+        for option, before, after in [("--fault-file", "pause@1s+1s", "pause@2s+1s"),
+                                      ("--topology", "ms,rtt,A,B\nA,1,2", "ms,rtt,A,B\nA,1,3"),
+                                      ("--host-stalls", "start_s,pause_s\n1,1\n5,1",
+                                       "start_s,pause_s\n2,1\n5,1")]:
+            with self.subTest(option):
+                (self.place / "input.txt").write_text(before)
+                self.simulate("--duration=3s", f"{option}=input.txt")
+                self.simulate("--config=run/summary.json", out="again")
+                (self.place / "input.txt").write_text(after)
+                self.assertIn("input.txt has changed", self.refusal_of_repeat())
+                if option != "--host-stalls":  # of which a run may have several
+                    self.simulate("--config=run/summary.json", f"{option}=input.txt", out="again")
+
+    def test_a_changed_model_is_refused_and_the_earlier_one_repeats_the_run(self):
+        shutil.copy(ROOT / "models/core.ncm", self.place / "own.ncm")
+        first = self.files(*CRASH, "--detector=neural:model=own.ncm,hold=2s")
+        (self.place / "own.ncm").rename(self.place / "earlier.ncm")
+        shutil.copy(ROOT / "models/witness.ncm", self.place / "own.ncm")
+        option = re.search(r"own.ncm has changed.* (--detector=\S+)FILE", self.refusal_of_repeat())[1]
+        self.assertEqual(option, "--detector=neural:hold=2s,model=")
+        self.assertTrue(self.files("--config=run/summary.json", f"{option}earlier.ncm") == first)
+        self.assertTrue(self.files("--config=run/summary.json") == first, "and so does the new summary")
+
+    def test_the_refusal_says_where_an_earlier_pretrained_model_is(self):
+        summary = self.simulate("--duration=1s", "--detector=neural")
+        summary["models"]["models/vitals.ncm"]["sha256"] = "0" * 64
+        summary["project"]["commit"] = "8d9cddde-dirty"
+        (self.place / "run/summary.json").write_text(json.dumps(summary))
+        self.assertIn("git show 8d9cddde:models/vitals.ncm > earlier.ncm", self.refusal_of_repeat())
+        self.simulate("--config=run/summary.json", "--detector=neural:model=models/vitals.ncm")
 
     def test_with_the_variable_of_attributes(self):
         plain = self.files(*CRASH)

@@ -27,6 +27,13 @@ class TextTraces(Runs):
         split_vote = ["--duration=3s", "--election-timeout=1s..1s", "--topology=mesh"]
         self.assert_printed(split_vote, [r"RequestVoteReply \d>\d term=1 vote refused"])
 
+    def test_only_what_flowmonitor_counts_is_lost(self):
+        self.simulate("--ascii", "--flowmon", "--duration=4s", "--topology=dumbbell", "--background-load=0.2",
+                      "--error-model=ns3::RateErrorModel[ErrorRate=0.05|ErrorUnit=ERROR_UNIT_PACKET]")
+        text = "".join(file.read_text() for file in (self.place / "run/ascii").iterdir())
+        lost = re.findall(r'lostPackets="(\d+)', (self.place / "run/flowmon.xml").read_text())
+        self.assertEqual(len(re.findall(r"^d ", text, re.M)), sum(map(int, lost)))
+
     def test_the_end_of_a_run_drops_nothing(self):
         self.simulate("--ascii", "--transport=tcp", "--duration=3s")
         for file in (self.place / "run/ascii").iterdir():

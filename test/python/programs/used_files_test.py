@@ -16,6 +16,7 @@ EXEMPT = {
     "model/detector/learning/neural-hdf5-file.cc": "only training reads a corpus",
     "programs/files/run-folder.cc": "it reads the folder of results",
     "programs/report/study-data.cc": "it reads results",
+    "programs/scenario/consensus-results-helper.cc": "it reads the command line of its process",
     "programs/real/": "it opens devices and namespaces",
 }
 

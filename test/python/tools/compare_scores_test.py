@@ -43,11 +43,11 @@ class Faults(unittest.TestCase):
     """Server 2 is slow from 20 s on, and its memory falls evenly until it runs out at 40 s."""
 
     def scores(self, *reports, suspicions=(), mistakes=(), observers=(1,), reporters=(1,), rows=(), step=1,
-               faint=()):
+               marks={}):
         labels = ticks(*OUT_OF_MEMORY, observers=observers)[::step]
         verdicts = ticks(*((*span, "neural") for span in reports), observers=reporters)
         readings = [(tick / 10, 2, min(1, (399.5 - tick) / 200), 1, 1, 1, 0) for tick in range(600)]
-        judged = [(*row, f"{row[4]}: 2 slow{' (not identifiable)' * (row[6] in faint)}") for row in rows]
+        judged = [(*row, f"{row[4]}: 2 slow{marks.get(row[6], '')}") for row in rows]
         with run_with(labels=("time_s,observer,target,label,grace", labels),
                       oracle=("time_s,observer,target,class,p_crash", labels),
                       verdicts=("time_s,observer,target,class,detector", verdicts),
@@ -118,8 +118,10 @@ class Faults(unittest.TestCase):
     def test_a_faint_fault_counts_as_such_only_if_it_is_not_named(self):
         rows = [(30, 35, "neural", "2", "right", 0, "1"), (40, 60, "neural", "2", "missed", 0, "2"),
                 (20, 40, "timeout", "2", "missed", 0, "1"), (40, 60, "timeout", "2", "missed", 0, "2")]
-        found = self.scores((0, 60, "healthy"), rows=rows, faint=["1"])
+        found = self.scores((0, 60, "healthy"), rows=rows,
+                            marks={"1": " (too faint)", "2": " (looks like another fault)"})
         self.assertEqual([found[name, "faults_faint"] for name in ("neural", "timeout")], [(0, 2), (1, 2)])
+        self.assertEqual(found["neural", "faults_look_alike"], (1, 2))
 
     def test_a_healthy_run_counts_each_opening_and_the_seconds_of_the_false_ones(self):
         spells = [(5, 8, "a", "2", "wrong", 1, "", 6, 10, "pre-failure", 0, 4),

@@ -36,7 +36,8 @@ def result_of(scratch, incidents=(0, 0, 0), spread=0):
                 right, each_minute = scratch[size] + spread * (seed - 1), incidents[size]
             scores = [(DIAGNOSED, int(fault < right), 1) for fault in range(100)]
             scores += [(figure, each_minute, 1 / 60)
-                       for figure in (*OF_CLASSIFIERS[1:], NOISE, FALSE_AMONG_FAULTS)] * 10
+                       for figure in (*OF_CLASSIFIERS[1:-1], NOISE, FALSE_AMONG_FAULTS)] * 10
+            scores.append((OF_CLASSIFIERS[-1], 40, 50))
             rows += [("lte", seed, label, *score, 0, False) for score in scores]
     columns = "network seed detector figure part whole squares is_capped".split()
     return Result(experiment, pd.DataFrame(rows, columns=columns))
@@ -55,7 +56,8 @@ class Answer(unittest.TestCase):
                 self.assertRegex(said, r"^On lte, the unchanged pretrained model diagnoses 70 % \(65 to 75\) "
                                        rf"of the faults, with 0 incidents \(0 to 7\) "
                                        f"in a healthy hour, .* {words}")
-                self.assertIn("Alert rules diagnose 45 % (39 to 51), with 0 incidents. target", said)
+                self.assertIn("Alert rules diagnose 45 % (39 to 51), with 0 incidents. Among faults, "
+                              "80 % (73 to 86) of the unchanged model's incidents are right. target", said)
 
     def test_a_gain_has_the_interval_of_the_faults_that_differ_also_with_one_seed(self):
         whole = result_of((70, 70, 70))

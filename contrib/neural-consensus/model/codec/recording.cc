@@ -6,7 +6,10 @@
 
 #include <algorithm>
 #include <cmath>
+#include <format>
+#include <map>
 #include <stdexcept>
+#include <tuple>
 
 namespace ns3::codec
 {
@@ -78,6 +81,7 @@ struct Recording::Tally
     Nanos latest{Nanos::min()};   //!< of their arrivals
     Nanos least{Nanos::max()};    //!< of their delays
     Nanos greatest{Nanos::min()}; //!< of their delays
+    DelayFloor floor;
 };
 
 /** Tells what lies between each row of a pair and the row before. Times are on one clock. */
@@ -239,6 +243,7 @@ Recording::Count(const Heartbeat& heartbeat, std::vector<Tally>& tallies)
         tally.earliest = std::min(tally.earliest, *heartbeat.arrived);
         tally.latest = std::max(tally.latest, *heartbeat.arrived);
         tally.least = std::min(tally.least, *heartbeat.arrived - heartbeat.sent);
+        tally.floor.Add(heartbeat.sent, *heartbeat.arrived - heartbeat.sent);
         tally.greatest = std::max(tally.greatest, *heartbeat.arrived - heartbeat.sent);
     }
 }
@@ -253,6 +258,7 @@ Recording::Interpret(std::vector<Tally>& tallies, const ReadingProgress& progres
     }
     CheckArrivals(tallies);
     FindPeriods(tallies, progress);
+    FindDrifts(tallies);
     AlignClocks(tallies);
     for (std::size_t i = 0; i < m_pairs.size(); ++i)
     {
@@ -314,6 +320,41 @@ Recording::FindPeriods(std::vector<Tally>& tallies, const ReadingProgress& progr
 }
 
 void
+Recording::FindDrifts(std::vector<Tally>& tallies)
+{
+    m_corrections.resize(m_pairs.size());
+    std::map<std::pair<std::size_t, std::size_t>, std::size_t> earlier; // by observer and target
+    double fastest = 0;
+    for (std::size_t i = 0; i < m_pairs.size(); ++i)
+    {
+        const Pair& pair = m_pairs[i];
+        if (pair.kind != Kind::UNSTATED) // one clock has taken both times
+        {
+            continue;
+        }
+        earlier[{pair.observer, pair.target}] = i;
+        if (const auto back = earlier.find({pair.target, pair.observer}); back != earlier.end())
+        {
+            std::tie(m_corrections[i].drift, m_corrections[back->second].drift) =
+                tallies[i].floor.DriftsWith(tallies[back->second].floor);
+        }
+    }
+    for (std::size_t i = 0; i < m_pairs.size(); ++i)
+    {
+        if (const ClockDrift& drift = m_corrections[i].drift; drift.rate != 0)
+        {
+            tallies[i].least = tallies[i].floor.Least(drift);
+            fastest = std::max(fastest, drift.rate);
+        }
+    }
+    if (fastest > 0)
+    {
+        m_notes.push_back(std::format("clocks drift apart by up to {:.3g} ppm, which is taken out",
+                                      1e6 * fastest));
+    }
+}
+
+void
 Recording::AlignClocks(const std::vector<Tally>& tallies)
 {
     std::vector<LeastDelay> delays;
@@ -333,13 +374,14 @@ Recording::AlignClocks(const std::vector<Tally>& tallies)
     }
     for (std::size_t i = 0; i < m_pairs.size(); ++i)
     {
-        Correction correction{-(*offsets)[m_pairs[i].target], -(*offsets)[m_pairs[i].observer]};
+        Correction& correction = m_corrections[i];
+        correction.sent = -(*offsets)[m_pairs[i].target];
+        correction.arrived = -(*offsets)[m_pairs[i].observer];
         if (tallies[i].arrivals > 0)
         {
             // Offsets that other paths gave, or clocks that drift, may leave a delay negative.
             correction.sent = std::min(correction.sent, tallies[i].least + correction.arrived);
         }
-        m_corrections.push_back(correction);
     }
 }
 
@@ -406,10 +448,14 @@ Recording::Heartbeat
 Recording::OnOneClock(Heartbeat heartbeat) const
 {
     const Correction& correction = m_corrections[heartbeat.pair];
+    if (heartbeat.arrived)
+    {
+        *heartbeat.arrived += correction.arrived - correction.drift.At(heartbeat.sent);
+    }
     heartbeat.sent += correction.sent;
     if (heartbeat.arrived)
     {
-        *heartbeat.arrived += correction.arrived;
+        heartbeat.arrived = std::max(*heartbeat.arrived, heartbeat.sent); // against rounding
     }
     if (heartbeat.sent < -LATEST_TIME || heartbeat.arrived.value_or(heartbeat.sent) > LATEST_TIME)
     {

@@ -2,6 +2,7 @@
 #ifndef CODEC_RECORDING_H
 #define CODEC_RECORDING_H
 
+#include "clock-drift.h"
 #include "recording-file.h"
 #include "session-gaps.h"
 
@@ -94,6 +95,7 @@ class Recording
     void Interpret(std::vector<Tally>& tallies, const ReadingProgress& progress);
     void CheckArrivals(const std::vector<Tally>& tallies) const;
     void FindPeriods(std::vector<Tally>& tallies, const ReadingProgress& progress);
+    void FindDrifts(std::vector<Tally>& tallies);
     void AlignClocks(const std::vector<Tally>& tallies);
     void FindGaps(const ReadingProgress& progress);
     void ForEachRow(const Visitor& visit, const ReadingProgress& progress) const;
@@ -105,6 +107,7 @@ class Recording
     {
         Nanos sent{};
         Nanos arrived{};
+        ClockDrift drift{}; //!< which is taken from the arrivals
     };
 
     std::string m_name;

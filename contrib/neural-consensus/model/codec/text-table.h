@@ -56,6 +56,12 @@ class TextTable
      */
     std::string WithPoint(std::string_view cell);
 
+    /** @return whether the comment behind the row that was read last may be more cells */
+    bool MayHideCells() const
+    {
+        return m_mayHideCells;
+    }
+
   private:
     /** A comment above the table that has the columns of a header. */
     struct CommentedHeader

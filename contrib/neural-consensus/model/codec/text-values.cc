@@ -43,7 +43,9 @@ ParseNanoseconds(std::string_view text)
     {
         if (text.ends_with(unit))
         {
-            const auto number = ParseNumber(text.substr(0, text.size() - unit.size()));
+            text.remove_suffix(unit.size());
+            text.remove_suffix(!unit.empty() && text.ends_with(' ') ? 1 : 0);
+            const auto number = ParseNumber(text);
             return number ? std::optional(*number * nanoseconds) : std::nullopt;
         }
     }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 namespace ns3::faults
 {
@@ -43,6 +44,32 @@ ActiveFault::OpenSymptom(const char* subtype, Time delay, double loss)
     m_symptoms.push_back(symptoms.size());
     symptoms.push_back(symptom);
     return symptoms.back();
+}
+
+void
+ActiveFault::OpenSymptomsOfLinks(const char* subtype, Time delay, double loss)
+{
+    for (const Cut& way : Parameters().cuts)
+    {
+        SymptomSpan& symptom = OpenSymptom(subtype, delay, loss);
+        symptom.node = way.from;
+        symptom.peers = {way.to};
+        symptom.link = true;
+    }
+}
+
+void
+ActiveFault::ImpairLinks(const NetemParameters& netem) const
+{
+    std::map<uint32_t, std::vector<uint32_t>> receivers; // by sender
+    for (const Cut& way : Parameters().cuts)
+    {
+        receivers[way.from].push_back(way.to);
+    }
+    for (const auto& [sender, own] : receivers)
+    {
+        m_scene.site.Host(sender).Impair(m_scene.key, own, netem);
+    }
 }
 
 void

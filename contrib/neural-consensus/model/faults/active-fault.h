@@ -67,8 +67,13 @@ class ActiveFault
      * @return the row, to complete; valid until the next one
      */
     SymptomSpan& OpenSymptom(const char* subtype, Time delay, double loss);
+    /** The same for each direction that the keys `cut` or `groups` name. */
+    void OpenSymptomsOfLinks(const char* subtype, Time delay, double loss);
     /** Writes down that all of it is over. */
     void CloseSymptoms();
+
+    /** Impairs the directions that the keys `cut` or `groups` name. */
+    void ImpairLinks(const NetemParameters& netem) const;
 
     /** @return an exponential span of at least a nanosecond */
     Time DrawSpan(Nanos mean) const;

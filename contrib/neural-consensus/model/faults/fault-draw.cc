@@ -127,7 +127,7 @@ FaultDraw::Cuts(FaultParameters& p) const
     const uint32_t self = p.node.id;
     if (m_options.splits > 0 && Chance(m_options.splits))
     {
-        Split(p);
+        Split(p, 1);
         return;
     }
     const auto direction = static_cast<CutDirection>(Chance(0.5) ? 0 : 1 + Pick(2));
@@ -156,13 +156,25 @@ FaultDraw::Cuts(FaultParameters& p) const
     p.node = {}; // a plan names either cuts or a node
 }
 
+bool
+FaultDraw::MayHitBackbone(FaultParameters& p) const
+{
+    const bool hits = m_options.servers >= 4 && Chance(0.25);
+    if (hits)
+    {
+        Split(p, 2);
+    }
+    return hits;
+}
+
 void
-FaultDraw::Split(FaultParameters& p) const
+FaultDraw::Split(FaultParameters& p, uint32_t fewest) const
 {
     // The server and some others on one side, the larger one on the other.
     std::vector<uint32_t> servers = Shuffled(p.node.id);
     servers.insert(servers.begin(), p.node.id);
-    const auto middle = servers.begin() + 1 + Pick(std::max(1U, m_options.servers / 2));
+    const auto middle =
+        servers.begin() + fewest + Pick(std::max(fewest, m_options.servers / 2) - fewest + 1);
     for (auto one = servers.begin(); one != middle; ++one)
     {
         for (auto other = middle; other != servers.end(); ++other)

@@ -45,11 +45,17 @@ class FaultDraw
      * divides the cluster in two.
      */
     void Cuts(FaultParameters& p) const;
+    /**
+     * Gives a quarter of the faults all paths between two groups, of at least two servers each.
+     * @return whether this one has got them
+     */
+    bool MayHitBackbone(FaultParameters& p) const;
 
   private:
     /** All servers but one, in a random order. */
     std::vector<uint32_t> Shuffled(uint32_t self) const;
-    void Split(FaultParameters& p) const;
+    /** Takes all paths between two groups. The smaller one has at least `fewest` servers. */
+    void Split(FaultParameters& p, uint32_t fewest) const;
 
     const RandomPlanOptions& m_options;
     const UniformSource& m_uniform;

@@ -79,8 +79,8 @@ ParseKeyValue(const std::string& text,
     {
         Refuse(text, pair, "key=value");
     }
-    const std::string_view value = pair.substr(equals + 1);
-    const FaultKey& key = FindKey(text, fault.kind, pair.substr(0, equals));
+    const std::string_view value = codec::Trimmed(pair.substr(equals + 1));
+    const FaultKey& key = FindKey(text, fault.kind, codec::Trimmed(pair.substr(0, equals)));
     if (!seen.insert(key.name).second)
     {
         Refuse(text, pair, "each key at most once");
@@ -104,7 +104,8 @@ CheckCombination(const std::string& text,
                  const std::set<std::string>& seen)
 {
     const int places = seen.count("cut") + seen.count("groups") + seen.count("node");
-    if ((seen.count("cut") || seen.count("groups")) && places + seen.count("direction") > 1)
+    if ((seen.count("cut") || seen.count("groups")) &&
+        places + seen.count("direction") + seen.count("to") > 1)
     {
         Refuse(text, text, "cut, groups, or node with direction, only one of them,");
     }
@@ -140,13 +141,13 @@ ParseFault(const std::string& text, uint32_t servers)
         Refuse(text, text, "KIND@START[+DURATION][:key=value,...]");
     }
     FaultSpec fault;
-    fault.kind = ParseKind(text, whole.substr(0, at));
+    fault.kind = ParseKind(text, codec::Trimmed(whole.substr(0, at)));
     fault.parameters = DefaultParameters(fault.kind);
 
     const std::size_t colon = whole.find(':', at);
     const std::string_view times = whole.substr(at + 1, colon - at - 1);
     const std::size_t plus = times.find('+');
-    const std::optional<Nanos> start = codec::ParseTime(times.substr(0, plus));
+    const std::optional<Nanos> start = codec::ParseTime(codec::Trimmed(times.substr(0, plus)));
     if (!start || *start < Nanos{})
     {
         Refuse(text, times.substr(0, plus), "a start of 0s or later, as 20s or 150ms,");
@@ -154,7 +155,7 @@ ParseFault(const std::string& text, uint32_t servers)
     fault.start = *start;
     if (plus != std::string_view::npos)
     {
-        fault.duration = codec::ParseTime(times.substr(plus + 1));
+        fault.duration = codec::ParseTime(codec::Trimmed(times.substr(plus + 1)));
         if (!fault.duration || *fault.duration <= Nanos{})
         {
             Refuse(text, times.substr(plus + 1), "a duration above 0s, as 20s or 150ms,");

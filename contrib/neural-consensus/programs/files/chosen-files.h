@@ -46,7 +46,6 @@ struct ChosenFiles
     std::string folder;                             //!< existing folder, empty for no files
     std::set<std::string, std::less<>> names;       //!< to write, as in RunFiles()
     neural::Profile profile{neural::Profile::CORE}; //!< of observations.csv
-    bool keepsOperations{true}; //!< of clients, in the RunRecord; history.ndjson needs them
     /** Asked for each large file that is written after the run; it and its answer may be null. */
     std::function<FileProgress(const char* name)> watch{};
     bool keepsTermZero{false}; //!< in roles.csv, for servers that have a role before any election

@@ -6,7 +6,6 @@
 #include "model/detector/neural/holds.h"
 #include "spool.h"
 
-#include "ns3/client-operation.h"
 #include "ns3/consensus-server.h"
 #include "ns3/evidence-statement.h"
 #include "ns3/failure-class.h"
@@ -73,6 +72,14 @@ struct LeaderCommits
     uint32_t server{0};
 };
 
+/** A server is the first to commit an entry or a block, or a leader makes its first commit. */
+struct CommitRecord
+{
+    detection::Nanos time{};
+    uint64_t server{0};
+    uint64_t index{0};
+};
+
 /** A leader's own transfer of leadership has timed out. */
 struct FailedTransferRecord
 {
@@ -112,7 +119,8 @@ struct RunRecord
     std::vector<StandingRecord> standings;
     std::vector<FailedTransferRecord> failedTransfers; //!< after the warm-up
     std::vector<ProofRecord> proofs;
-    std::vector<ClientOperation> operations;      //!< with ChosenFiles::keepsOperations
+    std::vector<std::pair<Time, uint32_t>> actions; //!< when which leader acted on a detector
+    Spool<CommitRecord> commitLog;
     Spool<RequestRecord> requests;                //!< all, in the order of their ends
     std::vector<LeaderCommits> leaders;           //!< those that committed
     std::optional<Time> firstCommit;              //!< of the run

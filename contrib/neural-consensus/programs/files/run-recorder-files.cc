@@ -6,8 +6,6 @@
 #include "run-recorder.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
-#include <tuple>
 
 namespace ns3
 {
@@ -49,7 +47,11 @@ RunRecorder::Commit(const faults::FaultLog& log,
     m_heartbeatFiles.Commit();
     if (m_files.Writes("history.ndjson"))
     {
-        WriteHistory();
+        m_history.Write(m_files);
+    }
+    if (m_files.Writes("commits.csv"))
+    {
+        WriteCommits();
     }
     faultFile.Commit();
     m_suspicionFile->Commit();
@@ -88,33 +90,17 @@ RunRecorder::WriteTruth(const char* name,
 }
 
 void
-RunRecorder::WriteHistory()
+RunRecorder::WriteCommits() const
 {
-    std::vector<const ClientOperation*> operations;
-    operations.reserve(m_record.operations.size());
-    for (const auto& operation : m_record.operations)
-    {
-        operations.push_back(&operation);
-    }
-    std::sort(operations.begin(), operations.end(), [](const auto* a, const auto* b) {
-        return std::tie(a->call, a->client, a->request) < std::tie(b->call, b->client, b->request);
+    AtomicFile file(m_files.PathOf("commits.csv"));
+    file.Stream() << "time_s,server,index\n";
+    m_record.commitLog.ForEach([&file, start = ToNanos(WarmUpEnd())](const CommitRecord& commit) {
+        if (commit.time >= start)
+        {
+            file.Stream() << faults::FormatSeconds(commit.time) << ',' << commit.server << ','
+                          << commit.index << '\n';
+        }
     });
-    AtomicFile file(m_files.PathOf("history.ndjson"));
-    const FileProgress progress = m_files.Watch("history.ndjson");
-    std::size_t written = 0;
-    for (const auto* operation : operations)
-    {
-        progress(written++, operations.size());
-        // Times are written as text, since a JSON library rounds or shortens numbers.
-        const std::string value = operation->known || operation->put ? operation->value : "";
-        file.Stream() << "{\"client\":" << operation->client << ",\"op\":\""
-                      << (operation->put ? "put" : "get")
-                      << "\",\"key\":" << nlohmann::json(operation->key).dump()
-                      << ",\"value\":" << nlohmann::json(value).dump()
-                      << ",\"call\":" << FormatFileTime(operation->call)
-                      << ",\"ret\":" << (operation->known ? FormatFileTime(operation->ret) : "-1")
-                      << "}\n";
-    }
     file.Commit();
 }
 

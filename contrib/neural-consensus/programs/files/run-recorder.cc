@@ -3,6 +3,7 @@
 #include "model/environment/host/nanos.h"
 #include "model/environment/host/warm-up-end.h"
 
+#include "ns3/raft-events.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -94,6 +95,11 @@ RunRecorder::WatchServer(Ptr<ConsensusServer> server)
     // Only of simulated Raft.
     server->TraceConnectWithoutContext("FailedTransfer",
                                        MakeCallback(&RunRecorder::OnFailedTransfer, this));
+    const auto act = [this](uint32_t leader, const raft::Action&) {
+        m_record.actions.emplace_back(Simulator::Now(), leader);
+    };
+    server->TraceConnectWithoutContext("Action",
+                                       Callback<void, uint32_t, const raft::Action&>(act));
 }
 
 void
@@ -201,6 +207,7 @@ void
 RunRecorder::OnCommit(uint32_t server, uint64_t settled)
 {
     const Time now = Simulator::Now();
+    bool isNews = settled > m_record.commits;
     if (const auto leader = m_leaders.find(server); leader != m_leaders.end())
     {
         std::optional<std::size_t>& place = leader->second;
@@ -208,8 +215,13 @@ RunRecorder::OnCommit(uint32_t server, uint64_t settled)
         {
             place = m_record.leaders.size();
             m_record.leaders.push_back({now, now, server});
+            isNews = true;
         }
         m_record.leaders[*place].last = now;
+    }
+    if (isNews)
+    {
+        m_record.commitLog.Add({ToNanos(now), server, settled});
     }
     if (settled > m_record.commits)
     {
@@ -273,9 +285,9 @@ RunRecorder::OnOperation(const ClientOperation& operation)
                            operation.put,
                            operation.cutOff,
                            operation.client});
-    if (m_files.keepsOperations && operation.call >= WarmUpEnd())
+    if (m_files.Writes("history.ndjson") && operation.call >= WarmUpEnd())
     {
-        m_record.operations.push_back(operation);
+        m_history.Add(operation);
     }
 }
 

@@ -2,6 +2,7 @@
 #define RUN_RECORDER_H
 
 #include "heartbeat-files.h"
+#include "history-file.h"
 #include "lateness-watch.h"
 #include "neural-files.h"
 #include "programs/judge/congestion.h"
@@ -109,12 +110,13 @@ class RunRecorder
     void WriteSuspicion(ObserverPair pair,
                         const std::string& detector,
                         const detection::Opinion& opinion);
-    void WriteHistory();
+    void WriteCommits() const;
     void WriteRoles();
 
     Files m_files;
     NeuralFiles m_neuralFiles;
     HeartbeatFiles m_heartbeatFiles;
+    HistoryFile m_history;
     std::unique_ptr<RowWriter> m_proofFile;
     std::unique_ptr<RowWriter> m_reasonFile;
     std::unique_ptr<RowWriter> m_suspicionFile;

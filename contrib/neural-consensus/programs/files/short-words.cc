@@ -141,11 +141,14 @@ ExplainTruth(std::string_view truth)
 {
     if (boost::starts_with(truth, "missed"))
     {
-        return boost::ends_with(truth, "(not identifiable)")
+        return truth.ends_with("(too faint)") ? "What the servers saw could not tell it from noise."
+               : truth.ends_with("(looks like another fault)")
+                   ? "What the servers saw could not tell it from another fault."
+               : truth.ends_with("(not identifiable)") // in the files of 0.2
                    ? "What the servers saw could not tell it from noise, or from another fault."
-               : boost::ends_with(truth, "slow is relative)")
-                   ? "All servers were slow alike, so none stood out."
-                   : "It showed in the servers' data, but no incident reported it.";
+                   : boost::ends_with(truth, "slow is relative)")
+                         ? "All servers were slow alike, so none stood out."
+                         : "It showed in the servers' data, but no incident reported it.";
     }
     const std::size_t colon = truth.find(": ");
     if (colon == std::string_view::npos)

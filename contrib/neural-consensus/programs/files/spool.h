@@ -4,10 +4,12 @@
 
 #include "temporary-file.h"
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
 #include <memory>
+#include <span>
 #include <stdexcept>
 #include <string>
 #include <type_traits>
@@ -61,6 +63,29 @@ class Spool
         m_newest.push_back(item);
     }
 
+    void Append(std::span<const Item> items)
+    {
+        for (const Item& item : items)
+        {
+            Add(item);
+        }
+    }
+
+    /** Copies the items from a place on, of which there are enough. */
+    void Read(std::size_t place, std::span<Item> items) const
+    {
+        const std::size_t stored = std::min(items.size(), m_stored - std::min(place, m_stored));
+        if (stored > 0)
+        {
+            const auto bytes = static_cast<ssize_t>(stored * sizeof(Item));
+            Check(pread(fileno(m_file.get()), items.data(), bytes, place * sizeof(Item)) == bytes);
+        }
+        for (std::size_t i = stored; i < items.size(); ++i)
+        {
+            items[i] = m_newest[place + i - m_stored];
+        }
+    }
+
     /** Replaces the item at a place below Size(). */
     void Set(std::size_t place, const Item& item)
     {
@@ -81,8 +106,7 @@ class Spool
         std::vector<Item> block(m_stored > 0 ? BLOCK : 0);
         for (std::size_t place = 0; place < m_stored; place += BLOCK)
         {
-            constexpr ssize_t BYTES = BLOCK * sizeof(Item);
-            Check(pread(fileno(m_file.get()), block.data(), BYTES, place * sizeof(Item)) == BYTES);
+            Read(place, block);
             for (const Item& item : block)
             {
                 visit(item);

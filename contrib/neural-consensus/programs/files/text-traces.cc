@@ -10,6 +10,9 @@
 #include "ns3/csma-net-device.h"
 #include "ns3/ethernet-header.h"
 #include "ns3/ethernet-link-channel.h"
+#include "ns3/flow-id-tag.h"
+#include "ns3/ipv4-l3-protocol.h"
+#include "ns3/ipv6-l3-protocol.h"
 #include "ns3/node-list.h"
 #include "ns3/point-to-point-net-device.h"
 #include "ns3/pointer.h"
@@ -31,6 +34,30 @@ namespace ns3
 
 namespace
 {
+
+/** Gives the bytes that a host sends a tag, which stays with them in fragments and frames. */
+template <typename Protocol, typename IpHeader>
+void
+MarkPacketsOf(Ptr<Node> host)
+{
+    if (const auto ip = host->GetObject<Protocol>())
+    {
+        ip->TraceConnectWithoutContext(
+            "SendOutgoing",
+            Callback<void, const IpHeader&, Ptr<const Packet>, uint32_t>(
+                [](const IpHeader&, Ptr<const Packet> payload, uint32_t) {
+                    payload->AddByteTag(FlowIdTag());
+                }));
+    }
+}
+
+/** FlowMonitor counts neither ARP nor the traffic of other nodes as lost. */
+bool
+IsOfHost(const Packet& packet)
+{
+    FlowIdTag tag;
+    return packet.FindFirstMatchingByteTag(tag);
+}
 
 using TraceFile = std::shared_ptr<std::ostream>;
 
@@ -158,7 +185,7 @@ PrintHost(const ConsensusTopology& topology,
     }
     WatchDrops(topology.Host(host), [files](const PacketDrop& drop) {
         const auto own = files.find(PeekPointer(drop.device));
-        if (!files.empty())
+        if (!files.empty() && IsOfHost(*drop.packet))
         {
             BeginLine(own != files.end() ? own->second : files.at(nullptr), 'd')
                 << *drop.packet << std::endl;
@@ -189,6 +216,8 @@ EnableTextTraces(const ConsensusTopology& topology,
     for (uint32_t host = 1; host <= topology.HostCount(); ++host)
     {
         PrintHost(topology, host, folder, *files);
+        MarkPacketsOf<Ipv4L3Protocol, Ipv4Header>(topology.Host(host));
+        MarkPacketsOf<Ipv6L3Protocol, Ipv6Header>(topology.Host(host));
         hosts.insert(topology.Host(host));
     }
     const auto file = std::make_shared<TraceFile>();
@@ -199,6 +228,10 @@ EnableTextTraces(const ConsensusTopology& topology,
             continue;
         }
         WatchDrops(*node, [file, files, folder, id = (*node)->GetId()](const PacketDrop& drop) {
+            if (!IsOfHost(*drop.packet))
+            {
+                return;
+            }
             if (!*file)
             {
                 *file = files->OpenText(folder + "/network.tr");

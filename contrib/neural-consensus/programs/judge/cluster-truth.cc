@@ -306,6 +306,18 @@ ClusterTruth::IsIdentifiable(const TrueFact& fact) const
 }
 
 bool
+ClusterTruth::LooksLikeAnother(const TrueFact& fact) const
+{
+    const Incident& incident = fact.incident;
+    const bool isSilence = incident.failureClass == FailureClass::CRASHED ||
+                           incident.failureClass == FailureClass::PARTITIONED ||
+                           incident.detail == Incident::Detail::PAUSED;
+    const bool withholds =
+        incident.failureClass == FailureClass::BYZANTINE && fact.losesVotesOf != 0;
+    return isSilence || withholds;
+}
+
+bool
 ClusterTruth::IsSharedByAll(const TrueFact& fact) const
 {
     const Incident& incident = fact.incident;

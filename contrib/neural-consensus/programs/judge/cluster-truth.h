@@ -52,6 +52,8 @@ class ClusterTruth
     bool IsEssential(const TrueFact& fact, Condition part) const;
     /** @return whether the labels call the fact identifiable for any observer at any tick */
     bool IsIdentifiable(const TrueFact& fact) const;
+    /** @return whether it only takes messages away, as other faults do, and so is never faint */
+    bool LooksLikeAnother(const TrueFact& fact) const;
     /** @return whether all servers had this trouble at once, so that none stood out */
     bool IsSharedByAll(const TrueFact& fact) const;
 

@@ -65,7 +65,8 @@ PlacesOf(const neural::Incident& incident, TimeSpan span, const ClusterTruth& tr
     }
     if (incident.cause == FailureCause::LINK && server != 0)
     {
-        return {{{server, server}, WhenTwoLinksWereSlow(server, span, truth)}};
+        const bool isOwn = IncidentClaims(incident, truth).WrongWords().empty();
+        return {{{server, server}, isOwn ? WhenTwoLinksWereSlow(server, span, truth) : TimeSet()}};
     }
     std::vector<SlowPlace> places;
     for (const auto& [low, high] : LinksOf(incident.paths))

@@ -11,33 +11,29 @@ namespace
 
 constexpr TimeSet::Nanos BUSY_SLOT = std::chrono::milliseconds(250);
 
-/** Features show a queue for so long after it has drained. */
+/** Features show slowness for so long after its end. */
 constexpr std::chrono::seconds AFTER_CONGESTION{2};
 
-/** @return when queues show in the features of each link; a processor is its server's own link */
+/** @return when slowness shows in the features of each link; a host is its server's own link */
 std::map<neural::Link, TimeSet>
-WhenQueuesShow(const std::vector<Congestion>& congestion)
+WhenSlownessShows(const std::vector<Congestion>& congestion)
 {
     std::map<neural::Link, TimeSet> shown;
-    for (const Congestion& queue : congestion)
+    const TimeSet::Nanos upToLastTick = AFTER_CONGESTION + TimeSet::Nanos(1);
+    for (const Congestion& slowness : congestion)
     {
-        if (queue.cause != Congestion::Cause::QUEUE)
+        if (slowness.server != 0)
         {
-            continue;
+            shown[{slowness.server, slowness.server}].Add(slowness.times.Widened({}, upToLastTick));
         }
-        for (const TimeSpan span : queue.times.Spans())
+        for (const TimeSpan span : slowness.times.Spans())
         {
-            const TimeSpan upToLastTick{span.start,
-                                        span.end + AFTER_CONGESTION + TimeSet::Nanos(1)};
-            if (queue.server != 0)
-            {
-                shown[{queue.server, queue.server}].Add(upToLastTick);
-            }
-            for (const auto& [path, times] : queue.paths)
+            for (const auto& [path, times] : slowness.paths)
             {
                 if (times.Overlaps(span))
                 {
-                    shown[std::minmax(path.from, path.to)].Add(upToLastTick);
+                    shown[std::minmax(path.from, path.to)].Add(
+                        {span.start, span.end + upToLastTick});
                 }
             }
         }
@@ -87,19 +83,20 @@ CongestedTimes(const TimeSet& overdue)
 faults::TruthColumns
 WithCongestionColumn(const faults::TruthColumns& columns, const std::vector<Congestion>& congestion)
 {
-    return {columns.names + ",congested",
-            [append = columns.append,
-             shown = WhenQueuesShow(congestion)](const faults::LabelKey& key, std::string& line) {
-                append(key, line);
-                const auto shows = [&](uint32_t a, uint32_t b) {
-                    const auto times = shown.find(std::minmax(a, b));
-                    return times != shown.end() && times->second.Contains(key.at);
-                };
-                const bool isCongested = shows(key.observer, key.target) ||
-                                         shows(key.observer, key.observer) ||
-                                         shows(key.target, key.target);
-                line += isCongested ? ",1" : ",0";
-            }};
+    return {
+        columns.names + ",congested",
+        [append = columns.append,
+         shown = WhenSlownessShows(congestion)](const faults::LabelKey& key, std::string& line) {
+            append(key, line);
+            const auto shows = [&](uint32_t a, uint32_t b) {
+                const auto times = shown.find(std::minmax(a, b));
+                return times != shown.end() && times->second.Contains(key.at);
+            };
+            const bool isCongested = shows(key.observer, key.target) ||
+                                     shows(key.observer, key.observer) ||
+                                     shows(key.target, key.target);
+            line += isCongested ? ",1" : ",0";
+        }};
 }
 
 } // namespace ns3::judge

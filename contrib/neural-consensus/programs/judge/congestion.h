@@ -62,8 +62,8 @@ class MostOfTheTime
 TimeSet CongestedTimes(const TimeSet& overdue);
 
 /**
- * @return the columns with `congested` behind them. It is 1 while the messages of a pair wait too
- *         long in a queue, in either direction or at either end, and while features still show it.
+ * @return the columns with `congested` behind them. It is 1 while a pair's link or one of its ends
+ *         is slow by any of the causes that explain incidents, and while features still show it.
  */
 faults::TruthColumns WithCongestionColumn(const faults::TruthColumns& columns,
                                           const std::vector<Congestion>& congestion);

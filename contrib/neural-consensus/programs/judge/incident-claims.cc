@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "incident-claims.h"
 
+#include "shared-paths.h"
+
 #include <algorithm>
 #include <iomanip>
 #include <sstream>
@@ -168,6 +170,11 @@ IncidentClaims::AddSlowServer(uint32_t server, FailureCause cause)
         }
     }
     AddClaim(anyOf);
+    if (const uint32_t neighbour =
+            NeighbourWithSameSlowPaths(server, {m_span.start - REPORT_LAG, m_span.end}, m_truth))
+    {
+        m_wrongWords = "the same paths were slow for server " + std::to_string(neighbour);
+    }
     if (m_told.count({Condition::SLOW_PATH, server}) > 0 &&
         m_truth.When({Condition::SLOW_PATH, server}).Overlaps(m_span.Widened(REPORT_LAG)))
     {

@@ -26,7 +26,7 @@ class IncidentClaims
     std::string WrongTime() const;
     /**
      * @return such as "3 ran again from 20.0 s" if the words about an outage were false when they
-     * were said, although there was one; otherwise nothing
+     * were said, although there was one, or why slow paths were not the server's; otherwise nothing
      */
     const std::string& WrongWords() const;
 

@@ -143,8 +143,9 @@ Judge::WordsOf(const TrueFact& fact)
     {
         words = Describe(fact.incident) + (m_truth.IsSharedByAll(fact)
                                                ? " (all servers alike, and slow is relative)"
-                                           : m_truth.IsIdentifiable(fact) ? ""
-                                                                          : " (not identifiable)");
+                                           : m_truth.IsIdentifiable(fact)   ? ""
+                                           : m_truth.LooksLikeAnother(fact) ? LOOKS_ALIKE
+                                                                            : TOO_FAINT);
     }
     return words;
 }
@@ -275,7 +276,10 @@ Judge::Reject(const Incident& incident, const IncidentClaims& claims)
     }
     if (!best)
     {
-        return {{incident, "wrong", "wrong: no fault", {}, true}, {}};
+        const bool blamesOwnLink =
+            incident.cause == neural::FailureCause::LINK && !claims.WrongWords().empty();
+        const std::string truth = blamesOwnLink ? claims.WrongWords() : "no fault";
+        return {{incident, "wrong", "wrong: " + truth, {}, true}, {}};
     }
     if (!HasClassOf(incident, best->incident))
     {

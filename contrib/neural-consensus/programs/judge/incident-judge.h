@@ -9,6 +9,10 @@
 namespace ns3::judge
 {
 
+/** The ends of a `truth` about a fault that is not identifiable. */
+constexpr const char* TOO_FAINT = " (too faint)";
+constexpr const char* LOOKS_ALIKE = " (looks like another fault)";
+
 /** An incident or one of its spells beside the truth, or a fault that no incident concerns. */
 struct JudgedIncident
 {

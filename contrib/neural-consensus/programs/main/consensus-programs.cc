@@ -14,19 +14,16 @@
 namespace ns3
 {
 
-int
-ConsensusScenarioMain(int argc, char* argv[])
+namespace
 {
-    return ConsensusScenarioMain(argc, argv, {});
-}
+
+using SetUp = std::function<void(const ApplicationContainer& servers)>;
 
 int
-ConsensusScenarioMain(int argc,
-                      char* argv[],
-                      const std::function<void(const ApplicationContainer& servers)>& setUp)
+RunScenarioProgram(int argc, char* argv[], CommandLine* script, const SetUp& setUp)
 {
     const auto run = [&] {
-        ScenarioOptions options = ParseScenarioOptions(argc, argv);
+        ScenarioOptions options = ParseScenarioOptions(argc, argv, script);
         options.setUp = setUp;
         if (options.help)
         {
@@ -53,6 +50,26 @@ ConsensusScenarioMain(int argc,
     return RunProgram("consensus-scenario",
                       run,
                       ": try fewer --nodes, fewer peers with --watch, or a shorter --duration");
+}
+
+} // namespace
+
+int
+ConsensusScenarioMain(int argc, char* argv[])
+{
+    return RunScenarioProgram(argc, argv, nullptr, {});
+}
+
+int
+ConsensusScenarioMain(int argc, char* argv[], const SetUp& setUp)
+{
+    return RunScenarioProgram(argc, argv, nullptr, setUp);
+}
+
+int
+ConsensusScenarioMain(int argc, char* argv[], CommandLine& script, const SetUp& setUp)
+{
+    return RunScenarioProgram(argc, argv, &script, setUp);
 }
 
 int

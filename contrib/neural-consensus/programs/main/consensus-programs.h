@@ -3,6 +3,7 @@
 #define CONSENSUS_PROGRAMS_H
 
 #include "ns3/application-container.h"
+#include "ns3/command-line.h"
 
 #include <functional>
 
@@ -30,6 +31,17 @@ int ConsensusScenarioMain(int argc, char* argv[]);
 int ConsensusScenarioMain(int argc,
                           char* argv[],
                           const std::function<void(const ApplicationContainer& servers)>& setUp);
+
+/**
+ * The same for an ns-3 script, in place of `script.Parse(argc, argv)`. Each of its AddValue() is a
+ * further option. The variables have their values before the function of RegisterTopology() and
+ * `setUp` are called.
+ */
+int ConsensusScenarioMain(
+    int argc,
+    char* argv[],
+    CommandLine& script,
+    const std::function<void(const ApplicationContainer& servers)>& setUp = {});
 
 /**
  * All that `replay-detectors` does.

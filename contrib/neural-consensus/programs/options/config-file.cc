@@ -6,7 +6,9 @@
 #include "model/codec/missing-file.h"
 #include "model/codec/text-table.h"
 
+#include <filesystem>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <stdexcept>
 
 namespace ns3
@@ -89,9 +91,60 @@ ToOption(const std::string& name, const std::string& value, const po::options_de
     return option;
 }
 
+StoredRun
+StoredRunOf(const nlohmann::ordered_json& summary)
+{
+    using Pointer = nlohmann::ordered_json::json_pointer;
+    const auto textAt = [&summary](const Pointer& key) {
+        return summary.contains(key) && summary[key].is_string() ? summary[key].get<std::string>()
+                                                                 : "";
+    };
+    StoredRun stored;
+    stored.commit = textAt(Pointer("/project/commit"));
+    // The commit goes into a command for the user to paste. It may end in -dirty.
+    stored.commit.resize(
+        std::min(stored.commit.find_first_not_of("0123456789abcdef"), stored.commit.size()));
+    for (const std::string part : {"models", "inputs"})
+    {
+        const auto files = summary.value(part, nlohmann::ordered_json::object());
+        for (const auto& [name, file] : files.items())
+        {
+            if (const std::string hash = textAt(Pointer() / part / name / "sha256"); !hash.empty())
+            {
+                stored.hashes[name] = hash;
+            }
+        }
+    }
+    return stored;
+}
+
+/** @return the value of NAME=VALUE, if it has a # in the middle and is the name of a file */
+std::optional<std::string>
+PathWithHash(std::string_view line, const std::string& name, const po::options_description& known)
+{
+    std::string_view value = Trimmed(line.substr(line.find('=') + 1));
+    for (const char* const comment : {" #", "\t#", " ;", "\t;", "# "})
+    {
+        value = Trimmed(value.substr(0, value.find(comment)));
+    }
+    if (!value.contains('#') || value.starts_with('#') || IsQuote(value.front()))
+    {
+        return std::nullopt;
+    }
+    const po::option_description* option = known.find_nothrow(KnownName(name, known), false);
+    const std::string placeholder = option != nullptr ? option->semantic()->name() : "";
+    std::error_code ignored;
+    const bool isPath =
+        placeholder == "DIR" || placeholder == "FILE" || std::filesystem::exists(value, ignored);
+    return isPath ? std::optional<std::string>(value) : std::nullopt;
+}
+
 /** Takes the options and the seed from the summary of a run, whose first line is the next one. */
 std::vector<po::option>
-ReadSummary(codec::TextLines& lines, const std::string& path, const po::options_description& known)
+ReadSummary(codec::TextLines& lines,
+            const std::string& path,
+            const po::options_description& known,
+            StoredRun* stored)
 {
     using Json = nlohmann::ordered_json;
     Json summary = Json::parse(codec::ReadJsonText(lines), nullptr, false);
@@ -99,6 +152,10 @@ ReadSummary(codec::TextLines& lines, const std::string& path, const po::options_
     {
         throw std::runtime_error("configuration " + path +
                                  ": expected lines NAME=VALUE, or the summary.json of a run");
+    }
+    if (stored != nullptr)
+    {
+        *stored = StoredRunOf(summary);
     }
     const std::string command = summary.value("command", Json()).dump();
     for (const auto& [name, zero] : IMPAIRMENTS_OF_TOPOLOGY)
@@ -136,7 +193,7 @@ ReadSummary(codec::TextLines& lines, const std::string& path, const po::options_
 } // namespace
 
 std::vector<po::option>
-ReadConfigFile(const std::string& path, const po::options_description& known)
+ReadConfigFile(const std::string& path, const po::options_description& known, StoredRun* stored)
 {
     codec::InputFile file(path);
     if (!file)
@@ -148,9 +205,9 @@ ReadConfigFile(const std::string& path, const po::options_description& known)
     codec::TextLines lines(file, "configuration " + path);
     std::vector<po::option> options;
     bool hasSection = false;
-    for (std::string_view line; lines.Next(line);)
+    for (std::string_view whole; lines.Next(whole);)
     {
-        line = Trimmed(line.substr(0, CommentIn(line)));
+        const std::string_view line = Trimmed(whole.substr(0, CommentIn(whole)));
         if (line.empty())
         {
             continue;
@@ -158,7 +215,7 @@ ReadConfigFile(const std::string& path, const po::options_description& known)
         if (line.front() == '{' && options.empty() && !hasSection)
         {
             lines.Again();
-            return ReadSummary(lines, path, known);
+            return ReadSummary(lines, path, known, stored);
         }
         if (line.front() == '[' && line.back() == ']')
         {
@@ -189,7 +246,9 @@ ReadConfigFile(const std::string& path, const po::options_description& known)
         {
             name.remove_prefix(2);
         }
-        options.push_back(ToOption(std::string(name), std::string(WithoutQuotes(value)), known));
+        const auto uncut = PathWithHash(whole, std::string(name), known);
+        options.push_back(
+            ToOption(std::string(name), uncut.value_or(std::string(WithoutQuotes(value))), known));
     }
     return options;
 }

@@ -4,6 +4,7 @@
 
 #include <boost/program_options/option.hpp>
 #include <boost/program_options/options_description.hpp>
+#include <map>
 #include <string>
 #include <utility>
 #include <vector>
@@ -19,6 +20,13 @@ constexpr std::pair<const char*, const char*> IMPAIRMENTS_OF_TOPOLOGY[] = {{"jit
                                                                            {"loss", "0"},
                                                                            {"burst-loss", "0"}};
 
+/** What the summary of a run knows beside its options. */
+struct StoredRun
+{
+    std::map<std::string, std::string> hashes; //!< the SHA-256 of its models and inputs, by name
+    std::string commit;                        //!< of the project; empty if it is not known
+};
+
 /**
  * Reads options from a file of lines NAME=VALUE. Comments begin with # or ;, values may be in
  * quotes, and a section may stand above all. Lines of ns-3's ConfigStore, `default NAME "VALUE"`
@@ -26,12 +34,14 @@ constexpr std::pair<const char*, const char*> IMPAIRMENTS_OF_TOPOLOGY[] = {{"jit
  *
  * @param path of the file
  * @param known options, whose names may be in other letter case; others are marked unregistered
+ * @param stored where given, is filled in from a summary
  * @return the options in the file's order
  * @throws std::runtime_error in one line
  */
 std::vector<boost::program_options::option> ReadConfigFile(
     const std::string& path,
-    const boost::program_options::options_description& known);
+    const boost::program_options::options_description& known,
+    StoredRun* stored = nullptr);
 
 } // namespace ns3
 

@@ -64,31 +64,55 @@ TextOfGlobalValue(const GlobalValue& global)
 } // namespace
 
 void
-DescribeOwnOptions(po::options_description& all)
+DescribeOwnOptions(po::options_description& all, const CommandLine* script)
 {
     constexpr unsigned WIDTH = 100;
     po::options_description group("Options of this program", WIDTH);
-    for (const GlobalValue* global : OwnGlobalValues())
-    {
-        const std::string name = global->GetName();
-        if (name == "seed" || all.find_nothrow(name, false))
+    const auto add = [&](const OwnOption& option, const std::string& source) {
+        const std::string& name = option.name;
+        if (name == "seed" || all.find_nothrow(name, false) || group.find_nothrow(name, false))
         {
-            throw std::invalid_argument("the GlobalValue " + name +
-                                        " has the name of an option of "
-                                        "consensus-scenario: expected another name");
+            throw std::invalid_argument(source +
+                                        " has the name of an option of consensus-scenario: "
+                                        "expected another name, or only the built-in one");
         }
         auto* value = po::value<std::string>()->value_name("VALUE");
-        value->default_value(TextOfGlobalValue(*global));
-        if (DynamicCast<const BooleanChecker>(global->GetChecker()))
+        value->default_value(option.byDefault);
+        if (option.isSwitch)
         {
             value->implicit_value("true", ""); // as sweeps pass a switch
         }
-        group.add_options()(name.c_str(), value, global->GetHelp().c_str());
+        group.add_options()(name.c_str(), value, option.help.c_str());
+    };
+    for (const GlobalValue* global : OwnGlobalValues())
+    {
+        const bool isSwitch = DynamicCast<const BooleanChecker>(global->GetChecker()) != nullptr;
+        add({global->GetName(), global->GetHelp(), TextOfGlobalValue(*global), isSwitch},
+            "the GlobalValue " + global->GetName());
+    }
+    for (const OwnOption& option : script ? OptionsOfScript(*script) : std::vector<OwnOption>())
+    {
+        add(option, "AddValue(\"" + option.name + "\")");
     }
     if (!group.options().empty())
     {
         all.add(group);
     }
+}
+
+bool
+PassToScript(const po::variables_map& values, CommandLine& script)
+{
+    bool hasAny = false;
+    for (const OwnOption& option : OptionsOfScript(script))
+    {
+        if (const auto& text = values[option.name].as<std::string>(); text != option.byDefault)
+        {
+            SetOptionOfScript(script, option.name, text);
+            hasAny = true;
+        }
+    }
+    return hasAny;
 }
 
 std::vector<std::string>

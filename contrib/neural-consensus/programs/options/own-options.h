@@ -2,6 +2,8 @@
 #ifndef OWN_OPTIONS_H
 #define OWN_OPTIONS_H
 
+#include "script-options.h"
+
 #include <boost/program_options/options_description.hpp>
 #include <boost/program_options/variables_map.hpp>
 #include <string>
@@ -9,7 +11,8 @@
 
 /**
  * @file
- * The options that a user's program adds: each GlobalValue that is not one of ns-3's.
+ * The options that a user's program adds: each GlobalValue that is not one of ns-3's, and those of
+ * its script's CommandLine, if it has given one.
  */
 namespace ns3
 {
@@ -19,9 +22,16 @@ namespace ns3
  * @param all the other options, to which they are added
  * @throws std::invalid_argument if one has the name of another option
  */
-void DescribeOwnOptions(boost::program_options::options_description& all);
+void DescribeOwnOptions(boost::program_options::options_description& all,
+                        const CommandLine* script);
 
-/** @return --NAME=VALUE for PassToNs3(), of each one whose value is not its default */
+/**
+ * Hands the script each value that is not its default.
+ * @return whether there was any
+ */
+bool PassToScript(const boost::program_options::variables_map& values, CommandLine& script);
+
+/** @return --NAME=VALUE for PassToNs3(), of each GlobalValue whose value is not its default */
 std::vector<std::string> ArgumentsOfOwnOptions(const boost::program_options::variables_map& values);
 
 } // namespace ns3

@@ -38,10 +38,13 @@ InOneLine(std::string message)
 }
 
 po::parsed_options
-ParseConfigFile(const std::string& path, const po::options_description& options, bool allowUnknown)
+ParseConfigFile(const std::string& path,
+                const po::options_description& options,
+                bool allowUnknown,
+                StoredRun* stored = nullptr)
 {
     po::parsed_options parsed(&options);
-    parsed.options = ReadConfigFile(neural::OwnOrShippedFile(path), options);
+    parsed.options = ReadConfigFile(neural::OwnOrShippedFile(path), options, stored);
     MigrateRetiredOptions(parsed.options, options, path);
     for (const po::option& option : parsed.options)
     {
@@ -169,7 +172,8 @@ ParseAndStore(int argc,
               char* argv[],
               const po::options_description& options,
               std::vector<std::string>* unknown,
-              TypedOptions* typed)
+              TypedOptions* typed,
+              StoredRun* stored)
 {
     namespace style = po::command_line_style;
     std::vector<std::string> arguments(argv + std::min(argc, 1), argv + argc);
@@ -217,8 +221,10 @@ ParseAndStore(int argc,
     };
     if (options.find_nothrow("config", false) && values.count("config"))
     {
-        const po::parsed_options file =
-            ParseConfigFile(values["config"].as<std::string>(), options, unknown != nullptr);
+        const po::parsed_options file = ParseConfigFile(values["config"].as<std::string>(),
+                                                        options,
+                                                        unknown != nullptr,
+                                                        stored);
         CheckCodeIn(file, values);
         take(file);
     }
@@ -250,11 +256,12 @@ ParseOptions(int argc,
              char* argv[],
              const po::options_description& options,
              std::vector<std::string>* unknown,
-             TypedOptions* typed)
+             TypedOptions* typed,
+             StoredRun* stored)
 {
     try
     {
-        po::variables_map values = ParseAndStore(argc, argv, options, unknown, typed);
+        po::variables_map values = ParseAndStore(argc, argv, options, unknown, typed, stored);
         po::notify(values);
         return values;
     }

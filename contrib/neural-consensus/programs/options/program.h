@@ -23,6 +23,8 @@ class variables_map;
 namespace ns3
 {
 
+struct StoredRun; // config-file.h
+
 /** Exit status for what the user can put right: a bad option, a missing file, a full disk. */
 constexpr int EXIT_USER_ERROR = 2;
 
@@ -67,6 +69,7 @@ using TypedOptions = std::map<std::string, std::vector<std::string>>;
  *        a preset, the file and the command line in turn; where null, such a thing is an error
  * @param typed where given, takes what stands on the command line. A stored file has to keep
  *        running, so some settings are refused only there.
+ * @param stored where given, is filled in if FILE is the summary of a run
  * @return the values
  * @throws std::runtime_error in one line; what a notifier throws goes through
  */
@@ -75,7 +78,8 @@ boost::program_options::variables_map ParseOptions(
     char* argv[],
     const boost::program_options::options_description& options,
     std::vector<std::string>* unknown = nullptr,
-    TypedOptions* typed = nullptr);
+    TypedOptions* typed = nullptr,
+    StoredRun* stored = nullptr);
 
 /**
  * @param name of the program

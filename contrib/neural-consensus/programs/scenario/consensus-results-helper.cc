@@ -9,6 +9,7 @@
 #include "programs/scenario/setup/file-options.h"
 #include "programs/scenario/setup/idle-server.h"
 #include "programs/scenario/setup/protocol-registry.h"
+#include "programs/scenario/setup/scenario-record.h"
 #include "run-results.h"
 
 #include "ns3/double.h"
@@ -19,6 +20,8 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <filesystem>
+#include <fstream>
 #include <iostream>
 #include <stdexcept>
 #include <utility>
@@ -87,6 +90,25 @@ ProvideObservation(const ScenarioOptions& options, const NodeContainer& servers)
     }
 }
 
+/** @return how this program was called, without the folder and the seed; only Linux tells that */
+std::string
+CommandOfProcess(const std::string& folder)
+{
+    std::ifstream words("/proc/self/cmdline");
+    std::string word = "your-program";
+    std::getline(words, word, '\0');
+    std::string command = ShellWord(std::filesystem::path(word).filename());
+    while (std::getline(words, word, '\0'))
+    {
+        const std::string value = word.substr(word.find('=') + 1);
+        if (value != folder && !word.starts_with("--RngRun=") && !word.starts_with("--RngSeed="))
+        {
+            command += ' ' + ShellWord(word);
+        }
+    }
+    return command;
+}
+
 /** Writes down those options of `consensus-scenario` that tools read in summary.json. */
 void
 RecordCluster(const ConsensusTopology& topology,
@@ -100,7 +122,7 @@ RecordCluster(const ConsensusTopology& topology,
         (*client)->GetAttribute("Rate", rate);
         requestRate += rate.Get();
     }
-    options.command = "your-program";
+    options.command = CommandOfProcess(options.out);
     options.record = {{"clients", std::to_string(clients.GetN())},
                       {"nodes", std::to_string(topology.Servers().GetN())},
                       {"profile",

@@ -22,6 +22,7 @@
 #include "programs/scenario/figures/server-lifetimes.h"
 #include "programs/scenario/figures/unexplained-silences.h"
 #include "programs/scenario/printing/adapt-advice.h"
+#include "programs/scenario/printing/client-text.h"
 #include "programs/scenario/printing/closing-lines.h"
 #include "programs/scenario/printing/congestion-text.h"
 #include "programs/scenario/printing/incident-text.h"
@@ -31,6 +32,7 @@
 #include "programs/scenario/setup/protocol-registry.h"
 #include "programs/scenario/setup/run-progress.h"
 #include "programs/scenario/setup/safety-check.h"
+#include "topology/topology-file.h"
 
 #include "ns3/boolean.h"
 #include "ns3/fault-injector-helper.h"
@@ -154,7 +156,6 @@ RunResults::Recording::Record()
     files.folder = m_options.out;
     files.names.insert(m_options.files.begin(), m_options.files.end());
     files.profile = m_observation.Profile();
-    files.keepsOperations = m_options.Writes("history.ndjson");
     files.keepsTermZero = protocol.isRegistered || protocol.kind == ProtocolTraits::Kind::NONE;
     files.watch = [quiet = m_options.quiet](const char* name) {
         return WatchPass(quiet, std::string("writing ") + name);
@@ -297,7 +298,14 @@ RunResults::Recording::Finish()
     const RunSpan span{Min(start < m_options.End() ? Max(ready, start) : ready, m_options.End()),
                        m_options.End(),
                        latency + period};
-    const RunQos qos(record, log, m_observation.Pairs(), m_observation.Labels(), span);
+    RunSetting setting = SettingOf(m_options, m_topology, *m_cluster);
+    const RunQos qos(record,
+                     log,
+                     m_observation.Pairs(),
+                     m_observation.Labels(),
+                     span,
+                     m_observation.OwnGraces(),
+                     setting.stalls);
     std::vector<std::string> classifiers;
     for (const DetectorRequest& detector : m_options.detectors)
     {
@@ -311,7 +319,6 @@ RunResults::Recording::Finish()
                        qos,
                        std::move(classifiers),
                        m_options.voters.value_or(m_options.topology.servers));
-    RunSetting setting = SettingOf(m_options, m_topology, *m_cluster);
     // A fault starts up to its jitter late, so one of the last moments may be missing from the log.
     TimeValue jitter;
     m_injector->GetAttribute("StartJitter", jitter);
@@ -320,10 +327,11 @@ RunResults::Recording::Finish()
     setting.notes = NotesOnFaults(m_injector->GetPlan(),
                                   FaultsOfRelays(),
                                   m_options.duration - (endsWithFault ? Time(0) : jitter.Get()));
-    for (const std::string& note : m_cluster->Notes())
-    {
-        setting.notes.push_back(note);
-    }
+    setting.notes.append_range(m_cluster->Notes());
+    const auto& file = m_options.topology.file;
+    setting.notes.append_range(NotesOnReplay(file ? file->notes : std::vector<std::string>(),
+                                             m_topology.Repetition(),
+                                             m_options.End()));
     setting.fullBus = m_buses.Describe(HeartbeatsPerSecond());
     const faults::FaultLabeller labels(log, LabelSettings(m_topology, m_observation));
     const neural::TimeSpan run{ToNanos(span.begin), ToNanos(span.end)};
@@ -333,13 +341,16 @@ RunResults::Recording::Finish()
                                                                  labels.History().Options(),
                                                                  run.end);
     silences.briefGaps = m_gaps.BriefGaps();
-    const auto slowPaths = m_diagnosis.IsWanted()
-                               ? m_paths->Finish(labels.History(), setting.stalls, run)
-                               : std::map<neural::Path, judge::TimeSet>();
+    const auto slowPaths = m_paths ? m_paths->Finish(labels.History(), setting.stalls, run)
+                                   : std::map<neural::Path, judge::TimeSet>();
     setting.congestion = m_congestion.Finish(log, setting.stalls, slowPaths, run);
-    const auto measured =
-        m_paths ? m_paths->Delay(labels.History(), setting.stalls, run) : std::nullopt;
-    setting.delay = measured.value_or(PathDelay{m_topology.PathLatency(), m_topology.Jitter()});
+    setting.delay = m_paths ? m_paths->Delay(labels.History(), setting.stalls, run) : std::nullopt;
+    const auto isOfLink = [](const judge::Congestion& each) { return each.server == 0; };
+    if (!setting.delay && m_topology.HasKnownDelay() &&
+        std::ranges::none_of(setting.congestion, isOfLink))
+    {
+        setting.delay = {m_topology.PathLatency(), m_topology.Jitter()};
+    }
     m_silences.AddNote(log, span, setting);
     summary.SetIncidents(m_diagnosis.Judge(labels, silences, setting.congestion, run));
     summary.SetSetting(std::move(setting));
@@ -387,6 +398,18 @@ RunResults::Recording::WriteFiles(const faults::FaultLabeller& labels,
         }
         AtomicFile file(m_options.out + "/congestion.csv");
         WriteCongestion(file.Stream(), summary.GetSetting().congestion);
+        file.Commit();
+    }
+    if (m_options.Writes("downtime.csv"))
+    {
+        AtomicFile file(m_options.out + "/downtime.csv");
+        WriteDowntime(file.Stream(), summary.GetOutages().downtime);
+        file.Commit();
+    }
+    if (m_options.Writes("clients.csv"))
+    {
+        AtomicFile file(m_options.out + "/clients.csv");
+        WriteClients(file.Stream(), summary.GetEachClient(), qos.GetSpan());
         file.Commit();
     }
     if (m_options.Writes("pauses.csv"))

@@ -22,6 +22,7 @@
 #include "topology/registered-topologies.h"
 
 #include "ns3/boolean.h"
+#include "ns3/cluster-diagnosis.h"
 #include "ns3/double.h"
 #include "ns3/fault-injector-helper.h"
 #include "ns3/global-value.h"
@@ -104,6 +105,7 @@ Scenario::Scenario(RunResults& results)
     DriveElections();
     if (m_options.setUp)
     {
+        ClusterDiagnosis::Of(m_topology.Servers().Get(0)); // so that its trace source connects
         m_options.setUp(m_cluster->Servers());
     }
     ReportUnusedFaultKeys(m_topology.Servers(), m_options);

@@ -68,6 +68,28 @@ ExcusedTimes(const FaultLog& log, uint32_t observer, uint32_t target)
 }
 
 std::vector<FaultInterval>
+WithFrozenSuspicions(std::vector<FaultInterval> times,
+                     const std::vector<PauseSpan>& pauses,
+                     uint32_t observer,
+                     const std::vector<detection::SuspicionChange>& mind)
+{
+    for (const auto& [span, server] : pauses)
+    {
+        if (server != observer || !span.Contains(span.start))
+        {
+            continue;
+        }
+        const auto next =
+            std::ranges::lower_bound(mind, span.start, {}, &detection::SuspicionChange::time);
+        if (next != mind.begin() && next[-1].suspected)
+        {
+            times.push_back({span.start, span.end});
+        }
+    }
+    return Merge(std::move(times));
+}
+
+std::vector<FaultInterval>
 SilentTimes(const FaultLog& log, uint32_t observer, uint32_t target)
 {
     std::vector<FaultInterval> times;

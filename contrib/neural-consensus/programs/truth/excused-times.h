@@ -25,6 +25,19 @@ std::vector<detection::FaultInterval> ExcusedTimes(const FaultLog& log,
                                                    uint32_t target);
 
 /**
+ * A paused observer cannot take a suspicion back.
+ * @param times that are excused anyway
+ * @param pauses of all servers
+ * @param mind of the observer about one target
+ * @return the times, with those pauses of the observer that it began with a suspicion
+ */
+std::vector<detection::FaultInterval> WithFrozenSuspicions(
+    std::vector<detection::FaultInterval> times,
+    const std::vector<PauseSpan>& pauses,
+    uint32_t observer,
+    const std::vector<detection::SuspicionChange>& mind);
+
+/**
  * @return those of the times in which nothing that the target sends can reach the observer (it is
  *         down, or that direction is cut) that the observer does not miss being down itself; in
  *         order, none touching another

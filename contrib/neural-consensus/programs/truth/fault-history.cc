@@ -67,6 +67,7 @@ FaultHistory::FaultHistory(const FaultLog& log, const LabelOptions& options)
       m_symptoms(IndexWithAftermath(log.symptoms)),
       m_onsets(m_onsetList,
                [this](const DeviationOnset& onset) { return WithAftermath({onset.at, onset.at}); }),
+      m_presentCuts(log.cuts),
       m_pauses(log.pauses),
       m_skews(log.skews),
       m_undurable(IndexWithAftermath(log.undurable)),
@@ -152,7 +153,7 @@ FaultHistory::Onsets() const
     return m_onsets;
 }
 
-const SpanIndex<SymptomSpan>::Items&
+const FaultHistory::SymptomList&
 FaultHistory::SymptomsOf(std::size_t degradation) const
 {
     return m_symptomsOf.at(degradation);
@@ -208,9 +209,7 @@ FaultHistory::StandsStill(Nanos t, uint32_t node) const
 bool
 FaultHistory::IsCut(Nanos t, uint32_t from, uint32_t to) const
 {
-    return m_cuts.Any(t, [&](const CutSpan& cut) {
-        return cut.cut == Cut{from, to} && cut.span.Contains(t);
-    });
+    return m_presentCuts.Any(t, [&](const CutSpan& cut) { return cut.cut == Cut{from, to}; });
 }
 
 bool
@@ -235,12 +234,9 @@ FaultHistory::HasWitness(Nanos t, uint32_t observer, uint32_t target) const
 bool
 FaultHistory::WentWithOthers(Nanos t, uint32_t observer, uint32_t target) const
 {
-    const auto silences = [&](const CutSpan& cut) {
-        return cut.cut.to == observer && cut.span.Contains(t);
-    };
-    return m_cuts.Any(t, [&](const CutSpan& cut) {
-        return cut.cut.from == target && silences(cut) && m_cuts.Any(t, [&](const CutSpan& other) {
-            return other.cut.from != target && silences(other) &&
+    return m_presentCuts.Any(t, [&](const CutSpan& cut) {
+        return cut.cut == Cut{target, observer} && m_presentCuts.Any(t, [&](const CutSpan& other) {
+            return other.cut.from != target && other.cut.to == observer &&
                    other.span.start == cut.span.start && !DownAt(t, other.cut.from);
         });
     });

@@ -5,6 +5,7 @@
 #include "span-index.h"
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <utility>
 #include <vector>
@@ -73,8 +74,10 @@ class FaultHistory
     const SpanIndex<DeviationOnset>& Onsets() const;
     /// @}
 
+    using SymptomList = std::vector<std::reference_wrapper<const SymptomSpan>>;
+
     /** @return the symptoms of a degradation, by its place in the log */
-    const SpanIndex<SymptomSpan>::Items& SymptomsOf(std::size_t degradation) const;
+    const SymptomList& SymptomsOf(std::size_t degradation) const;
 
     /** @return the span of t in which the server is down, or null */
     const DownSpan* DownAt(Nanos t, uint32_t node) const;
@@ -116,11 +119,12 @@ class FaultHistory
     SpanIndex<CutSpan> m_cuts;
     SpanIndex<SymptomSpan> m_symptoms;
     SpanIndex<DeviationOnset> m_onsets;
+    SpanIndex<CutSpan> m_presentCuts; //!< without their aftermath
     SpanIndex<PauseSpan> m_pauses;
     SpanIndex<SkewSpan> m_skews;
     SpanIndex<UndurableSpan> m_undurable;
     SpanIndex<DegradationRecord> m_degradations;
-    std::vector<SpanIndex<SymptomSpan>::Items> m_symptomsOf;    //!< by degradation
+    std::vector<SymptomList> m_symptomsOf;                      //!< by degradation
     std::map<uint32_t, std::vector<const DownSpan*>> m_crashes; //!< by node, by start
     std::map<Pair, std::vector<const Deviation*>> m_deviations; //!< by pair, by time
 };

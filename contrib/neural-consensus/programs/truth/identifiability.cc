@@ -143,12 +143,13 @@ Identifiability::IsTroubleSeen(Nanos t,
     {
         return false;
     }
-    const auto& symptoms = fatal ? m_history.SymptomsOf(*m_history.NextCrash(t, target)->cause)
-                                 : m_history.Symptoms().At(t);
-    return std::any_of(symptoms.begin(), symptoms.end(), [&](const SymptomSpan& s) {
+    const auto isSeen = [&](const SymptomSpan& s) {
         const bool concerns = fatal ? s.span.start <= t : s.span.Contains(t);
         return concerns && FaultVisibility::Feels(s, observer, target) && Shows(t, s, profile);
-    });
+    };
+    return fatal ? std::ranges::any_of(m_history.SymptomsOf(*m_history.NextCrash(t, target)->cause),
+                                       isSeen)
+                 : m_history.Symptoms().Any(t, isSeen);
 }
 
 bool

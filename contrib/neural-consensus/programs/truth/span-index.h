@@ -5,7 +5,8 @@
 #include "ns3/fault-log.h"
 
 #include <algorithm>
-#include <functional>
+#include <ranges>
+#include <utility>
 #include <vector>
 
 namespace ns3::faults
@@ -20,14 +21,13 @@ Prolonged(const Span& span, Nanos more)
 
 /**
  * Finds the few items of a long list that matter at a moment, by one binary search. It keeps them
- * for each stretch of time in which none begins or ends.
+ * for stretches of time. A stretch has as many starts and ends as items reach into it from the one
+ * before, so the memory grows only with the number of items, however many of them overlap.
  */
 template <typename Item>
 class SpanIndex
 {
   public:
-    using Items = std::vector<std::reference_wrapper<const Item>>;
-
     /**
      * @param items have to live as long as the index
      * @param spanOf tells when an item matters
@@ -35,23 +35,22 @@ class SpanIndex
     template <typename SpanOf>
     SpanIndex(const std::vector<Item>& items, const SpanOf& spanOf)
     {
-        std::vector<Span> spans;
-        spans.reserve(items.size());
+        std::vector<Entry> entries;
         for (const Item& item : items)
         {
-            const Span& span = spans.emplace_back(spanOf(item));
-            m_changes.push_back(span.start);
-            m_changes.push_back(span.end.value_or(span.start));
-        }
-        std::sort(m_changes.begin(), m_changes.end());
-        m_changes.erase(std::unique(m_changes.begin(), m_changes.end()), m_changes.end());
-        m_stretches.resize(m_changes.size() + 1);
-        for (std::size_t i = 0; i < items.size(); ++i)
-        {
-            const std::size_t end = spans[i].end ? StretchOf(*spans[i].end) : m_stretches.size();
-            for (std::size_t stretch = StretchOf(spans[i].start); stretch < end; ++stretch)
+            if (const Span span = spanOf(item); span.Contains(span.start))
             {
-                m_stretches[stretch].push_back(items[i]);
+                entries.push_back({span.start, span.end.value_or(Nanos::max()), &item});
+            }
+        }
+        m_borders = BordersOf(entries);
+        m_stretches.resize(m_borders.size() + 1);
+        for (const Entry& entry : entries)
+        {
+            const std::size_t last = StretchOf(entry.end - Nanos(1));
+            for (std::size_t stretch = StretchOf(entry.start); stretch <= last; ++stretch)
+            {
+                m_stretches[stretch].push_back(entry);
             }
         }
     }
@@ -62,28 +61,60 @@ class SpanIndex
     {
     }
 
-    /** @return the items whose span contains t, in the order of the list */
-    const Items& At(Nanos t) const
+    /** @return a view of the items whose span contains t, in the order of the list */
+    auto At(Nanos t) const
     {
-        return m_stretches[StretchOf(t)];
+        return m_stretches[StretchOf(t)] | std::views::filter([t](const Entry& each) {
+                   return each.start <= t && t < each.end;
+               }) |
+               std::views::transform([](const Entry& each) -> const Item& { return *each.item; });
     }
 
     /** @return whether a condition holds for one of them */
     template <typename Condition>
     bool Any(Nanos t, const Condition& holds) const
     {
-        const Items& items = At(t);
-        return std::any_of(items.begin(), items.end(), holds);
+        return std::ranges::any_of(At(t), holds);
     }
 
   private:
-    std::size_t StretchOf(Nanos t) const
+    struct Entry
     {
-        return std::upper_bound(m_changes.begin(), m_changes.end(), t) - m_changes.begin();
+        Nanos start;
+        Nanos end;
+        const Item* item;
+    };
+
+    static std::vector<Nanos> BordersOf(const std::vector<Entry>& entries)
+    {
+        std::vector<std::pair<Nanos, int>> changes; // of the number of items that matter
+        for (const Entry& entry : entries)
+        {
+            changes.insert(changes.end(), {{entry.start, 1}, {entry.end, -1}});
+        }
+        std::ranges::sort(changes);
+        std::vector<Nanos> borders;
+        int64_t open = 0;
+        int64_t sinceBorder = 0;
+        for (const auto& [time, step] : changes)
+        {
+            open += step;
+            if (++sinceBorder > open && (borders.empty() || borders.back() < time))
+            {
+                borders.push_back(time);
+                sinceBorder = 0;
+            }
+        }
+        return borders;
     }
 
-    std::vector<Nanos> m_changes;   //!< all starts and ends, in order
-    std::vector<Items> m_stretches; //!< before, between and after them
+    std::size_t StretchOf(Nanos t) const
+    {
+        return std::ranges::upper_bound(m_borders, t) - m_borders.begin();
+    }
+
+    std::vector<Nanos> m_borders;
+    std::vector<std::vector<Entry>> m_stretches; //!< before, between and after them
 };
 
 } // namespace ns3::faults

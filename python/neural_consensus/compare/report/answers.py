@@ -2,7 +2,7 @@
 """Answers each question in words, for the reference detector. Without the figures, the answer is empty."""
 
 import math
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 
 from neural_consensus.compare.baselines import BEST_SINGLE, BEST_TIMEOUT
 from neural_consensus.compare.comparison import WITH_FEATURES
@@ -113,6 +113,13 @@ def against_classifiers(figures: Figures, reference: str) -> str:
     return ". ".join(filter(None, (against_classifier(figures, reference, name) for name in baselines)))
 
 
+def right_incidents(figures: Figures, detectors: Iterable[str]) -> str:
+    """A sentence, if any of these has opened an incident among faults."""
+    names = [name for name in detectors if figures.by_case(name, "incidents_right")]
+    shares = [f"{percent_of(figures, name, 'incidents_right')} for {in_sentence(name)}" for name in names]
+    return f"Among faults, the share of incidents that are right is {listed(shares)}" if names else ""
+
+
 def incidents(figures: Figures, reference: str) -> str:
     """For each detector that has watched the healthy runs."""
     sentences = []
@@ -122,9 +129,12 @@ def incidents(figures: Figures, reference: str) -> str:
         sentences.append(f"{in_sentence(name)} diagnoses {percent_of(figures, name, 'faults_named')} of the "
                          f"faults correctly; in a healthy hour it has {every} incidents, {false} of them "
                          "false.")
+    if right := right_incidents(figures, figures.detectors_with("healthy_incidents")):
+        sentences.append(f"{right}.")
     if figures.by_case(reference, "faults_faint"):
         sentences.append(f"Of all faults, {percent_of(figures, reference, 'faults_faint')} are missed by "
-                         f"{reference} and too faint to be identified.")
+                         f"{reference} and too faint to be identified, and "
+                         f"{percent_of(figures, reference, 'faults_look_alike')} look like another fault.")
     if figures.by_case(ORACLE, "faults_named"):
         sentences.append(f"The oracle diagnoses {percent_of(figures, ORACLE, 'faults_named')}. It knows the "
                          "injected faults, and reports those that fixed rules call identifiable, so it is no "

@@ -11,7 +11,7 @@ from neural_consensus.compare.engine import OPERATOR, Result, alone_in, untuned_
 from neural_consensus.compare.figures import Estimate, Figures
 from neural_consensus.compare.report import notes
 from neural_consensus.compare.report.answers import (against_classifiers, cases_by_verdict, outcomes_of,
-                                                     percent_of, span_of, why_no_verdict)
+                                                     percent_of, right_incidents, span_of, why_no_verdict)
 from neural_consensus.compare.report.fairness import (allowed_in, has_more_false_positives, target_of,
                                                       unequal_speeds, verdict_on_speed)
 from neural_consensus.compare.report.tables import Rows
@@ -157,8 +157,9 @@ def classes(result: Result) -> str:
     first, *others = scored
     shares = [f"{first} diagnoses {percent_of(figures, first, 'faults_named')} of the faults correctly",
               *(f"{in_sentence(name)} {percent_of(figures, name, 'faults_named')}" for name in others)]
+    right = right_incidents(figures, scored)
     if not own:
-        return listed(shares)
+        return ". ".join(filter(None, [listed(shares), right]))
     counts = [total_of(figures, name, "healthy_baseless") for name in own]
     minutes = 60 * sum(rate.out_of for rate in figures.by_case(own[0], "healthy_baseless").values())
     false = listed(list(map(str, counts))) if any(counts) else "no"
@@ -174,7 +175,8 @@ def classes(result: Result) -> str:
     congested = [total_of(figures, name, "healthy_congested") for name in own]
     if any(congested):
         sentence += f". Congestion or natural slowness explains {listed(list(map(str, congested)))} incidents"
-    return ". ".join(filter(None, [sentence, against_classifiers(figures, result.comparison.reference)]))
+    against = against_classifiers(figures, result.comparison.reference)
+    return ". ".join(filter(None, [sentence, right, against]))
 
 
 def warnings(result: Result) -> str:

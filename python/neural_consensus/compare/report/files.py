@@ -28,11 +28,12 @@ Figures of classes, in whose names `baseless` means false:
   the runs with faults
 - `healthy_wrong_reports`: the same in the healthy runs
 - `faults_named`: share of the scored faults that have a right incident; faint ones are scored, too
-- `faults_faint`: share of the scored faults that are not named, and that fixed rules call not identifiable
+- `faults_faint`: share of the scored faults that are not named, and too faint to be identifiable
+- `faults_look_alike`: the same for faults that look like another one, such as withheld messages
 - `named_minus_this`: `faults_named` of the reference minus that of this detector
 - `reference_share_of_healthy_slow`, `reference_share_of_healthy_baseless`: of these incidents of the
   reference and this detector together, the share of the reference
-- `incidents_right`: share of the incidents in the runs with faults that are right, or repeat a right one
+- `incidents_right`: share of all openings in the runs with faults that are right, or repeat a right one
 - `healthy_incidents`: how often the cluster opens or reopens an incident in an hour without faults
 - `healthy_baseless`: the part of `healthy_incidents` that is false
 - `healthy_congested`: the part of `healthy_incidents` that congestion or the network's own slowness explains

@@ -18,6 +18,8 @@ ALL_INCIDENTS = "healthy_incidents"  # of a healthy hour, whatever explains them
 FALSE_SECONDS = "healthy_baseless_s"  # for which false incidents are open in a healthy hour
 CONGESTED = "healthy_congested"  # incidents that congestion explains in a healthy hour
 DIAGNOSED = "faults_named"
+INCIDENTS_RIGHT = "incidents_right"  # a share of those among faults
+RIGHT = ("right", "repeated")  # outcomes
 OF_KIND = "diagnosed:"  # begins the figure of each kind of fault in a probe
 OF_RANDOM_KIND = "random:"  # the same among random faults
 NOISE = "healthy_noise"  # incidents of a healthy hour that are false, or that congestion or slowness explains
@@ -78,6 +80,7 @@ def scores_of(run: Path, detectors: list[str], kind: str, start_s: float,
             yield from rates(text, FALSE_AMONG_FAULTS, false, duration_s / HOUR_S)
             yield from (diagnosed(text, DIAGNOSED, fault) for fault in faults)
             yield from (diagnosed(text, OF_RANDOM_KIND + fault["kind"], fault) for fault in faults)
+            yield Score(text, INCIDENTS_RIGHT, sum(row["outcome"] in RIGHT for row in told), len(told))
             yield from delays(text, run, told)
         else:
             yield from (diagnosed(text, OF_KIND + fault["kind"], fault) for fault in faults)

@@ -7,12 +7,14 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
+from neural_consensus.compare.scoring.diagnoses import INCIDENTS_RIGHT, RIGHT
 from neural_consensus.compare.scoring.score import SETTLING_S, Score, squares_of
 from neural_consensus.compare.scoring.truth import HEALTHY, PARTITIONED, Truth
 from neural_consensus.texts import servers_in
 
 LAG_S = 0.3  # of a diagnosis behind the end of its fault
-NOT_IDENTIFIABLE = "(not identifiable)"  # in the column `truth`
+# By figure, how the column `truth` marks a fault that is not identifiable.
+UNIDENTIFIABLE = {"faults_faint": "(too faint)", "faults_look_alike": "(looks like another fault)"}
 
 
 def rows_of(run: Path, label: str, file: str = "incidents.csv") -> pd.DataFrame:
@@ -41,11 +43,12 @@ def faults_named(detector: str, rows: pd.DataFrame) -> Score:
     return Score(detector, "faults_named", len(named), len(faults_in(rows)))
 
 
-def faults_faint(detector: str, rows: pd.DataFrame) -> Score:
+def faults_unidentifiable(detector: str, rows: pd.DataFrame) -> Iterator[Score]:
     """Those that are not named, and of which fixed rules call nothing identifiable."""
-    is_faint = rows.truth.str.endswith(NOT_IDENTIFIABLE) & (rows.outcome != "right")
     faults = faults_in(rows)
-    return Score(detector, "faults_faint", len(faults - faults_in(rows[~is_faint])), len(faults))
+    for figure, mark in UNIDENTIFIABLE.items():
+        has_mark = rows.truth.str.contains(mark, regex=False) & (rows.outcome != "right")
+        yield Score(detector, figure, len(faults - faults_in(rows[~has_mark])), len(faults))
 
 
 def healthy_called_faulty(detector: str, truth: Truth, spells: pd.DataFrame) -> Score:
@@ -81,10 +84,8 @@ def of_healthy_run(detector: str, truth: Truth, run: Path, label: str) -> Iterat
 
 
 def of_run_with_faults(detector: str, truth: Truth, run: Path, label: str) -> Iterator[Score]:
-    rows = rows_of(run, label)
-    incidents = rows[rows.outcome != "missed"]
-    right = incidents.outcome.isin(["right", "repeated"]) & (incidents.baseless == 0)
+    rows, spells = rows_of(run, label), spells_of(run, label)
     yield faults_named(detector, rows)
-    yield faults_faint(detector, rows)
-    yield Score(detector, "incidents_right", right.sum(), len(incidents))
-    yield healthy_called_faulty(detector, truth, spells_of(run, label))
+    yield from faults_unidentifiable(detector, rows)
+    yield Score(detector, INCIDENTS_RIGHT, spells.outcome.isin(RIGHT).sum(), len(spells))
+    yield healthy_called_faulty(detector, truth, spells)

@@ -12,6 +12,7 @@
 #include "ns3/boolean.h"
 #include "ns3/consensus-server.h"
 #include "ns3/log.h"
+#include "ns3/node.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -48,6 +49,31 @@ ClusterDiagnosis::GetTypeId()
 ClusterDiagnosis::ClusterDiagnosis() = default;
 
 ClusterDiagnosis::~ClusterDiagnosis() = default;
+
+Ptr<ClusterDiagnosis>
+ClusterDiagnosis::Of(Ptr<Node> first)
+{
+    if (!first->GetObject<ClusterDiagnosis>())
+    {
+        first->AggregateObject(CreateObject<ClusterDiagnosis>());
+    }
+    return first->GetObject<ClusterDiagnosis>();
+}
+
+bool
+ClusterDiagnosis::IsSetUp() const
+{
+    return m_contacts != nullptr;
+}
+
+void
+ClusterDiagnosis::Relay(const IncidentEvent& event) const
+{
+    if (!IsSetUp())
+    {
+        m_incidentTrace(event);
+    }
+}
 
 void
 ClusterDiagnosis::Setup(const std::vector<Ptr<HeartbeatMonitor>>& monitors)

@@ -19,6 +19,7 @@ namespace ns3
 
 class HeartbeatMonitor;
 class NeuralFailureDetector;
+class Node;
 
 namespace neural
 {
@@ -47,7 +48,8 @@ struct IncidentEvent
  * It ends when all heartbeat monitors have been stopped, and leaves open what was open then.
  *
  * ClusterDiagnosisHelper installs it on the first server, where the path
- * `/NodeList/0/$ns3::ClusterDiagnosis/Incident` finds it.
+ * `/NodeList/0/$ns3::ClusterDiagnosis/Incident` finds it. Without that helper, a run that prints
+ * incidents tells them there.
  *
  * Attributes: StartTime. Traces: Incident.
  */
@@ -58,6 +60,15 @@ class ClusterDiagnosis : public Object
 
     ClusterDiagnosis();
     ~ClusterDiagnosis() override;
+
+    /** @return that of the first server, which gets one without a Setup() if it has none */
+    static Ptr<ClusterDiagnosis> Of(Ptr<Node> first);
+
+    /** @return whether Setup() was called */
+    bool IsSetUp() const;
+
+    /** Tells of an event of another diagnosis, unless this one has its own. */
+    void Relay(const IncidentEvent& event) const;
 
     /** @param monitors of the servers of one cluster */
     void Setup(const std::vector<Ptr<HeartbeatMonitor>>& monitors);

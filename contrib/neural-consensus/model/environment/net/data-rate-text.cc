@@ -3,6 +3,7 @@
 #include "model/codec/text-values.h"
 
 #include <algorithm>
+#include <cctype>
 
 namespace ns3
 {
@@ -24,6 +25,10 @@ WithKnownUnit(std::string text)
         }
     }
     const std::size_t unit = std::min(text.find_first_not_of("0123456789."), text.size());
+    if (unit > 0 && text[unit] == ' ' && std::isalpha(static_cast<unsigned char>(text[unit + 1])))
+    {
+        text.erase(unit, 1);
+    }
     if (text.compare(unit, std::string::npos, "mbps") == 0 ||
         text.compare(unit, std::string::npos, "gbps") == 0)
     {

@@ -1,4 +1,4 @@
-// omission: a share of what a host sends or receives is lost.
+// omission: a share of what a host sends or receives is lost, or of what goes over some links.
 #include "model/faults/active-fault.h"
 #include "model/faults/fault-draw.h"
 #include "model/faults/fault-kind.h"
@@ -21,6 +21,12 @@ class Omission : public ActiveFault
         const FaultParameters& p = Parameters();
         NetemParameters netem;
         netem.loss = p.loss;
+        if (m_scene.node == 0)
+        {
+            ImpairLinks(netem);
+            OpenSymptomsOfLinks("omission", Time(0), p.loss);
+            return;
+        }
         const bool out = p.direction != CutDirection::IN;
         const bool in = p.direction != CutDirection::OUT;
         if (out)
@@ -53,7 +59,8 @@ const KindRegistration OMISSION([] {
     omission.kind = FaultKind::OMISSION;
     omission.name = "omission";
     omission.failureClass = "slow";
-    omission.keys = {keys::NODE, keys::TO, keys::DIRECTION, keys::LOSS, keys::EXACT};
+    omission.keys =
+        {keys::NODE, keys::TO, keys::DIRECTION, keys::CUT, keys::GROUPS, keys::LOSS, keys::EXACT};
     omission.defaults.loss = 0.3;
     omission.defaults.direction = CutDirection::OUT;
     omission.weight = 2;
@@ -61,7 +68,7 @@ const KindRegistration OMISSION([] {
     omission.make = &MakeFault<Omission>;
     omission.draw = [](const FaultDraw& draw, FaultSpec& fault) {
         fault.parameters.loss = draw.Loss();
-        if (draw.Chance(0.5))
+        if (!draw.MayHitBackbone(fault.parameters) && draw.Chance(0.5))
         {
             fault.parameters.to = draw.Peers(fault.parameters.node.id);
         }

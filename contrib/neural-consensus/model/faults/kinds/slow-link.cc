@@ -5,7 +5,6 @@
 #include "model/faults/fault-ramp.h"
 
 #include <chrono>
-#include <map>
 
 namespace ns3::faults
 {
@@ -20,14 +19,6 @@ class SlowLink : public ActiveFault
         : ActiveFault(scene),
           m_ramp(Parameters().ramp, [this](double strength) { Impair(strength); })
     {
-        for (const Cut& way : Parameters().cuts)
-        {
-            m_receivers[way.from].push_back(way.to);
-        }
-        if (m_scene.node != 0)
-        {
-            m_receivers[m_scene.node] = {}; // all
-        }
     }
 
     void Begin() override
@@ -38,13 +29,7 @@ class SlowLink : public ActiveFault
         {
             OpenSymptom("link", latency, 0);
         }
-        for (const Cut& way : p.cuts)
-        {
-            SymptomSpan& symptom = OpenSymptom("link", latency, 0);
-            symptom.node = way.from;
-            symptom.peers = {way.to};
-            symptom.link = true;
-        }
+        OpenSymptomsOfLinks("link", latency, 0);
         m_ramp.Start();
     }
 
@@ -61,13 +46,13 @@ class SlowLink : public ActiveFault
         NetemParameters netem;
         netem.delay = ShareOf(Parameters().delay, strength);
         netem.jitter = ShareOf(Parameters().jitter, strength);
-        for (const auto& [sender, receivers] : m_receivers)
+        if (m_scene.node != 0)
         {
-            m_scene.site.Host(sender).Impair(m_scene.key, receivers, netem);
+            Host().Impair(m_scene.key, {}, netem);
         }
+        ImpairLinks(netem);
     }
 
-    std::map<uint32_t, std::vector<uint32_t>> m_receivers; //!< by sender; none means all
     FaultRamp m_ramp;
 };
 
@@ -86,6 +71,7 @@ const KindRegistration SLOW_LINK([] {
     slow.draw = [](const FaultDraw& draw, FaultSpec& fault) {
         fault.parameters.delay = draw.Delay();
         fault.parameters.jitter = draw.Delay() / 3;
+        draw.MayHitBackbone(fault.parameters);
     };
     slow.contradiction = [](const FaultSpec& fault, const std::set<std::string>&) {
         return fault.parameters.delay + fault.parameters.jitter == Nanos{}

@@ -33,6 +33,73 @@ FirstAnswer(const RunRecord& record)
     return first;
 }
 
+/** Sums up the requests of one client, or of all. */
+class RequestTally
+{
+  public:
+    /** @param from the end of the start-up */
+    RequestTally(faults::Nanos from, const RunSpan& span, const RunSetting& setting)
+        : m_from(from),
+          m_run{ToNanos(span.begin), ToNanos(span.end)},
+          m_longest(ToNanos(setting.latencyLimit)),
+          m_thinkTime(setting.thinkTime.transform([](Time time) { return ToNanos(time); }))
+    {
+    }
+
+    void Add(const RequestRecord& request, const WaitListener& listener = {});
+
+    ClientFigures Finish()
+    {
+        m_figures.availability = Share(m_answered, m_answered + m_givenUp);
+        m_figures.lostShare = Share(m_lost, m_all);
+        return std::move(m_figures);
+    }
+
+  private:
+    faults::Nanos m_from;
+    neural::TimeSpan m_run;
+    faults::Nanos m_longest;
+    std::optional<faults::Nanos> m_thinkTime;
+    ClientFigures m_figures;
+    uint64_t m_answered{0};
+    uint64_t m_givenUp{0};
+    uint64_t m_lost{0}; //!< by weight
+    uint64_t m_all{0};  //!< likewise
+};
+
+void
+RequestTally::Add(const RequestRecord& request, const WaitListener& listener)
+{
+    if (request.call < m_run.start || request.call > m_run.end)
+    {
+        return;
+    }
+    ++m_figures.operations;
+    m_figures.answered += request.isAnswered ? 1 : 0;
+    const bool isOpen =
+        !request.isAnswered && (request.isCutOff || request.call + request.waited >= m_run.end);
+    m_figures.underWay += isOpen ? 1 : 0;
+    const faults::Nanos waited =
+        isOpen ? std::min(request.waited, m_run.end - request.call) : request.waited;
+    if (request.call < m_from || (isOpen && waited <= m_longest))
+    {
+        return;
+    }
+    m_figures.latencies.Add(ToTime(waited));
+    m_answered += request.isAnswered ? 1 : 0;
+    m_givenUp += request.isAnswered || isOpen ? 0 : 1;
+    // Requests at random moments are a sample of the time. In a closed loop, a client that waits
+    // sends nothing, so its time counts.
+    const uint64_t weight = m_thinkTime ? waited.count() : 1;
+    const bool isLate = !request.isAnswered || waited > m_longest;
+    m_lost += isLate ? weight : 0;
+    m_all += weight + m_thinkTime.value_or(faults::Nanos{}).count();
+    if (listener)
+    {
+        listener(request.call, waited, isLate);
+    }
+}
+
 } // namespace
 
 ClientFigures
@@ -43,45 +110,27 @@ MeasureClients(const RunRecord& record,
                const WaitListener& listener)
 {
     const faults::Nanos from = ToNanos(EndOfStartUp(FirstAnswer(record), log, span, setting));
-    const faults::Nanos end = ToNanos(span.end);
-    const faults::Nanos longest = ToNanos(setting.latencyLimit);
-    ClientFigures figures;
-    uint64_t answered = 0;
-    uint64_t givenUp = 0;
-    uint64_t lost = 0; // by weight
-    uint64_t all = 0;
+    RequestTally tally(from, span, setting);
+    record.requests.ForEach([&](const RequestRecord& request) { tally.Add(request, listener); });
+    return tally.Finish();
+}
+
+std::map<uint32_t, ClientFigures>
+MeasureEachClient(const RunRecord& record,
+                  const faults::FaultLog& log,
+                  const RunSpan& span,
+                  const RunSetting& setting)
+{
+    const faults::Nanos from = ToNanos(EndOfStartUp(FirstAnswer(record), log, span, setting));
+    std::map<uint32_t, RequestTally> tallies;
     record.requests.ForEach([&](const RequestRecord& request) {
-        if (request.call < ToNanos(span.begin) || request.call > end)
-        {
-            return;
-        }
-        ++figures.operations;
-        figures.answered += request.isAnswered ? 1 : 0;
-        const bool isOpen =
-            !request.isAnswered && (request.isCutOff || request.call + request.waited >= end);
-        figures.underWay += isOpen ? 1 : 0;
-        const faults::Nanos waited =
-            isOpen ? std::min(request.waited, end - request.call) : request.waited;
-        if (request.call < from || (isOpen && waited <= longest))
-        {
-            return;
-        }
-        figures.latencies.Add(ToTime(waited));
-        answered += request.isAnswered ? 1 : 0;
-        givenUp += request.isAnswered || isOpen ? 0 : 1;
-        // Requests at random moments are a sample of the time. In a closed loop, a client that
-        // waits sends nothing, so its time counts.
-        const uint64_t weight = setting.thinkTime ? waited.count() : 1;
-        const bool isLate = !request.isAnswered || waited > longest;
-        lost += isLate ? weight : 0;
-        all += weight + ToNanos(setting.thinkTime.value_or(Time(0))).count();
-        if (listener)
-        {
-            listener(request.call, waited, isLate);
-        }
+        tallies.try_emplace(request.client, from, span, setting).first->second.Add(request);
     });
-    figures.availability = Share(answered, answered + givenUp);
-    figures.lostShare = Share(lost, all);
+    std::map<uint32_t, ClientFigures> figures;
+    for (auto& [client, tally] : tallies)
+    {
+        figures[client] = tally.Finish();
+    }
     return figures;
 }
 

@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 
 namespace ns3
@@ -34,6 +35,12 @@ ClientFigures MeasureClients(const RunRecord& record,
                              const RunSpan& span,
                              const RunSetting& setting,
                              const WaitListener& listener = {});
+
+/** @return the same for each client that has made a request, by its host's id */
+std::map<uint32_t, ClientFigures> MeasureEachClient(const RunRecord& record,
+                                                    const faults::FaultLog& log,
+                                                    const RunSpan& span,
+                                                    const RunSetting& setting);
 
 } // namespace ns3
 

@@ -2,7 +2,6 @@
 #include "cluster-outages.h"
 
 #include "model/environment/host/nanos.h"
-#include "unanswered-times.h"
 #include "write-pauses.h"
 
 #include <algorithm>
@@ -14,36 +13,15 @@
 
 /**
  * @file
- * A cluster is down while it cannot commit, and while its clients get no answers
- * (unanswered-times.cc).
+ * Finds from a run's record who led, the failovers, and when no leader could commit.
  *
  * The start-up lasts until the first commit, and is left out. So that no outage hides in it, it has
  * a limit if that commit never comes, or if a fault or a stall begins before it. The limit is
  * `ElectionTimeoutMax` plus seven round trips and 0.1 s after the warm-up, or 10 s for servers
- * without that attribute. The time from the limit to the first commit is downtime.
+ * without that attribute.
  *
  * A fault may only weaken the leader, which then serves for a while before it is replaced. Such a
- * failover counts from that leader's last commit. A starved real server tells of its commits late,
- * so there it counts from the last answered write, if that is earlier.
- *
- * If the run ends before the next leader's first commit, the failover has no time. There is no
- * failover at all if an earlier leader still answers writes, as it can with a twin. With real
- * servers that do not report their candidacy, the detection lasts until a new leader is seen.
- *
- * A cluster with a leader can commit while all of these conditions hold:
- * - It has a leader that is neither crashed nor paused, and that reaches a majority of running
- *   servers. For your own protocol, its quorum takes the place of the majority.
- * - This leader has committed an entry in its term.
- * - The disks of a majority are not stalled.
- * - No failover is under way.
- *
- * Byzantine servers can keep a cluster working although a condition fails. Writes that are both
- * sent and answered during such a time show this. So the time from the first of these answers to
- * the last one does not count, except for times without answers to writes. The time before the
- * first answer, and that after the last one, count only if a write waited unusually long in them.
- *
- * Answered reads show no such thing, because they need no commit. So a cluster whose disks are
- * stalled is down even if its clients only read, and get all their answers.
+ * failover counts from the last sign that this leader served.
  */
 
 namespace ns3
@@ -165,18 +143,40 @@ EndWithLastAnswers(std::vector<faults::Tenure>& tenures, const RunRecord& record
 {
     // A real server is asked for its state every 0.1 s, and serves before it is seen to lead.
     const Time unseen = MilliSeconds(200);
-    std::vector<Time> writes; // not by WritesOf(), which has none in a run without a history
-    record.requests.ForEach([&writes](const RequestRecord& request) {
-        if (request.isWrite && request.isAnswered)
-        {
-            writes.push_back(ToTime(request.call + request.waited));
-        }
-    });
+    const std::vector<Time> writes = WritesOf(record);
     for (auto&& [tenure, next] : tenures | std::views::pairwise)
     {
         const Time seen = ToTime(next.leadership.span.start);
         const Time lastAnswer = LongestPause(writes, seen - unseen, seen).start;
         tenure.lastCommit = std::clamp(ToNanos(lastAnswer), tenure.firstCommit, tenure.lastCommit);
+    }
+}
+
+/** A leader that hands over while no write waits has served until then, whenever it last wrote. */
+void
+EndWithTransfers(std::vector<faults::Tenure>& tenures, const RunRecord& record)
+{
+    std::map<faults::Nanos, uint32_t> idleLeaders;
+    for (const auto& [time, leader] : record.actions)
+    {
+        idleLeaders[ToNanos(time)] = leader;
+    }
+    record.requests.ForEach([&idleLeaders](const RequestRecord& request) {
+        if (request.isWrite)
+        {
+            idleLeaders.erase(idleLeaders.lower_bound(request.call),
+                              idleLeaders.lower_bound(request.call + request.waited));
+        }
+    });
+    for (faults::Tenure& tenure : tenures)
+    {
+        for (auto at = idleLeaders.lower_bound(tenure.lastCommit);
+             at != idleLeaders.end() && tenure.leadership.span.Contains(at->first);
+             ++at)
+        {
+            tenure.lastCommit =
+                at->second == tenure.leadership.server ? at->first : tenure.lastCommit;
+        }
     }
 }
 
@@ -211,53 +211,44 @@ SpansOf(const std::vector<RaftOperationOutcome>& operations)
     return spans;
 }
 
-/** @return each tenure from its first commit on, and until its failover if it has one */
-std::vector<faults::Leadership>
-CommittingOf(const std::vector<faults::Tenure>& tenures,
-             const std::vector<std::optional<faults::Failover>>& failovers)
-{
-    std::vector<faults::Leadership> committing;
-    committing.reserve(tenures.size());
-    for (const faults::Tenure& tenure : tenures)
-    {
-        committing.push_back(
-            {{tenure.firstCommit, tenure.leadership.span.end}, tenure.leadership.server});
-    }
-    for (const std::optional<faults::Failover>& failover : failovers)
-    {
-        if (failover)
-        {
-            committing[failover->tenure].span.end = failover->start;
-        }
-    }
-    return committing;
-}
-
-/**
- * With a twin, an earlier leader may still lead. Its clients then wait for no failover.
- * @param answered times in which writes were answered although no leader seemed able to commit
- */
+/** With a twin, an earlier leader may still answer. Its clients then wait for no failover. */
 void
-DropNeedlessFailovers(const std::vector<faults::Tenure>& tenures,
-                      const judge::TimeSet& answered,
-                      std::vector<std::optional<faults::Failover>>& failovers)
+DropNeedlessFailovers(const std::vector<faults::Tenure>& tenures, ClusterOutages& outages)
 {
-    for (std::optional<faults::Failover>& failover : failovers)
+    for (std::optional<faults::Failover>& failover : outages.failovers)
     {
-        if (!failover ||
-            !answered.Overlaps({failover->start, failover->start + failover->Length()}))
+        if (!failover || failover->start < ToNanos(outages.endOfStartUp) ||
+            outages.downtime.outages.Contains(failover->start))
         {
             continue;
         }
         const auto stillCommits = [start = failover->start](const faults::Tenure& tenure) {
             return tenure.lastCommit > start;
         };
-        const auto lost = tenures.begin() + static_cast<std::ptrdiff_t>(failover->tenure);
-        if (!failover->isDone || std::any_of(tenures.begin(), lost, stillCommits))
+        if (!failover->isDone ||
+            std::ranges::any_of(tenures | std::views::take(failover->tenure), stillCommits))
         {
             failover.reset();
         }
     }
+}
+
+/** @return each leader from its first commit on; all servers, where they need no leader */
+std::vector<faults::Leadership>
+CommittersOf(const std::vector<faults::Tenure>& tenures, uint32_t withoutLeader)
+{
+    std::vector<faults::Leadership> committers;
+    committers.reserve(tenures.size() + withoutLeader);
+    for (const faults::Tenure& tenure : tenures)
+    {
+        committers.push_back(
+            {{tenure.firstCommit, tenure.leadership.span.end}, tenure.leadership.server});
+    }
+    for (uint32_t server = 1; server <= withoutLeader; ++server)
+    {
+        committers.push_back({{}, server});
+    }
+    return committers;
 }
 
 /** @return what keeps servers from running or from each other, with the stalls of healthy hosts */
@@ -314,9 +305,9 @@ MeasureOutages(const RunRecord& record,
                const faults::FaultLog& log,
                const RunSpan& span,
                const RunSetting& setting,
-               uint32_t voters,
-               const std::vector<RaftOperationOutcome>& operations)
+               uint32_t voters)
 {
+    const std::vector<RaftOperationOutcome>& operations = setting.operations;
     faults::LabelOptions cluster;
     cluster.servers = std::max(voters, 1U);
     const bool isChain = setting.protocol.kind == ProtocolTraits::Kind::CHAIN;
@@ -332,6 +323,7 @@ MeasureOutages(const RunRecord& record,
     {
         EndWithLastAnswers(tenures, record);
     }
+    EndWithTransfers(tenures, record);
     const faults::Succession succession{std::move(tenures),
                                         CampaignsOf(record.standings),
                                         MembershipsOf(voters, setting.quorum, operations),
@@ -356,31 +348,34 @@ MeasureOutages(const RunRecord& record,
     outages.needsLeader = setting.protocol.isRegistered
                               ? !leaderships.empty() || (setting.hasLog && !record.firstCommit)
                               : !isChain;
-    outages.isDowntimeKnown = outages.needsLeader || record.requests.Size() > 0;
     outages.failovers =
         faults::FindFailovers(faults::FaultHistory(log, cluster), succession, ToNanos(span.end));
     outages.leaderless = ToTime(timesNotLed(leaderships, span.begin, {}).Length());
     // The other servers of a user's protocol may commit before its leader does.
     const bool waitsForLeader = setting.protocol.isRegistered && !record.leaders.empty();
-    const auto ready = waitsForLeader ? record.leaders.front().first : record.firstCommit;
+    const auto ready = waitsForLeader   ? record.leaders.front().first
+                       : setting.hasLog ? record.firstCommit
+                                        : span.begin;
     const Time from = outages.endOfStartUp = EndOfStartUp(ready, log, span, setting);
 
-    judge::TimeSet down;
-    if (outages.needsLeader)
+    judge::TimeSet leaderless =
+        timesNotLed(CommittersOf(succession.tenures, outages.needsLeader ? 0 : setting.servers),
+                    from,
+                    StalledDisksOf(log, setting));
+    for (const std::optional<faults::Failover>& failover : outages.failovers)
     {
-        down = timesNotLed(CommittingOf(succession.tenures, outages.failovers),
-                           from,
-                           StalledDisksOf(log, setting));
-        const judge::TimeSet answered = AnsweredTimes(record, setting, down);
-        DropNeedlessFailovers(succession.tenures, answered, outages.failovers);
-        down = down.Without(answered);
+        if (failover)
+        {
+            leaderless.Add({failover->start, failover->start + failover->Length()});
+        }
     }
-    down.Add({faults::Nanos(0), ToNanos(Min(from, ready.value_or(from)))}); // the start-up
-    down.Add(UnansweredTimes(record, log, setting, down));
-    outages.downtime = ToTime(down.Within({ToNanos(from), ToNanos(span.end)}).Length());
-    if (from < span.end && outages.isDowntimeKnown)
+    outages.downtime =
+        MeasureDowntime(record, setting, leaderless, {ToNanos(from), ToNanos(span.end)});
+    DropNeedlessFailovers(succession.tenures, outages);
+    if (from < span.end)
     {
-        outages.uptime = 1 - outages.downtime.GetSeconds() / (span.end - from).GetSeconds();
+        outages.uptime =
+            1 - outages.downtime.Length().GetSeconds() / (span.end - from).GetSeconds();
     }
     return outages;
 }

@@ -2,8 +2,8 @@
 #ifndef CLUSTER_OUTAGES_H
 #define CLUSTER_OUTAGES_H
 
+#include "downtime.h"
 #include "programs/files/run-record.h"
-#include "programs/scenario/setup/raft-operator.h"
 #include "programs/truth/failover.h"
 #include "run-qos.h"
 #include "run-setting.h"
@@ -18,11 +18,10 @@ namespace ns3
 struct ClusterOutages
 {
     bool needsLeader{true};       //!< false for a chain of blocks, or a user's protocol without one
-    bool isDowntimeKnown{true};   //!< false if there is neither a leader nor a request to judge by
     Time leaderless;              //!< without a running leader, the start-up included
     Time endOfStartUp;            //!< see EndOfStartUp()
-    Time downtime;                //!< after the start-up, in which the cluster did not serve
-    std::optional<double> uptime; //!< share of the time after the start-up in which it did
+    Downtime downtime;            //!< after the start-up
+    std::optional<double> uptime; //!< share of the time after the start-up that was none
     std::vector<std::optional<faults::Failover>> failovers; //!< by the place in the log of faults
 };
 
@@ -36,16 +35,12 @@ Time EndOfStartUp(std::optional<Time> ready,
                   const RunSpan& span,
                   const RunSetting& setting);
 
-/**
- * Servers 1 to `voters` are the cluster at first, and `operations` may change that. With no voters,
- * a leader needs no other server.
- */
+/** Servers 1 to `voters` are the cluster at first. With none, a leader needs no other server. */
 ClusterOutages MeasureOutages(const RunRecord& record,
                               const faults::FaultLog& log,
                               const RunSpan& span,
                               const RunSetting& setting,
-                              uint32_t voters,
-                              const std::vector<RaftOperationOutcome>& operations);
+                              uint32_t voters);
 
 } // namespace ns3
 

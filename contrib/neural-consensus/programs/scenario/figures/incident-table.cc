@@ -5,8 +5,32 @@
 #include "model/environment/host/nanos.h"
 #include "programs/files/short-words.h"
 
+#include <algorithm>
+#include <ranges>
+
 namespace ns3
 {
+
+namespace
+{
+
+/** @return the number of faults whose rows all have this mark, which no right one has */
+std::size_t
+CountFaultsWithMark(const IncidentTable& table, std::string_view mark)
+{
+    std::map<std::size_t, bool> hasMark;
+    for (const judge::JudgedIncident& judged : table.rows)
+    {
+        for (const std::size_t place : judged.faults)
+        {
+            bool& has = hasMark.try_emplace(place, true).first->second;
+            has = has && judged.truth.contains(mark);
+        }
+    }
+    return std::ranges::count(hasMark | std::views::values, true);
+}
+
+} // namespace
 
 std::map<std::size_t, std::string>
 OutcomesOfFaults(const IncidentTable& table)
@@ -31,8 +55,12 @@ CountsOf(const IncidentTable& table)
         ++counts.faults;
         counts.correct += outcome == "right" ? 1 : 0;
     }
+    counts.faint = CountFaultsWithMark(table, judge::TOO_FAINT);
+    counts.lookAlike = CountFaultsWithMark(table, judge::LOOKS_ALIKE);
     for (const JudgedSpell& spell : table.spells)
     {
+        counts.right += spell.outcome == "right" || spell.outcome == "repeated" ? 1 : 0;
+        counts.partlyRight += spell.outcome == "partly right" ? 1 : 0;
         counts.congested += spell.isCongested ? 1 : 0;
         counts.falseIncidents += spell.isBaseless ? 1 : 0;
         counts.falseTime += spell.FalseTime();

@@ -38,6 +38,10 @@ struct DiagnosisCounts
 {
     std::size_t faults{0};
     std::size_t correct{0};
+    std::size_t faint{0};          //!< of the others, those that were too faint to be identified
+    std::size_t lookAlike{0};      //!< and those that look like another fault
+    std::size_t right{0};          //!< openings that are right, or repeat a right one
+    std::size_t partlyRight{0};    //!< openings
     std::size_t falseIncidents{0}; //!< openings that nothing explains
     faults::Nanos falseTime{};     //!< of all openings, summed up
     std::size_t congested{0};      //!< openings that congestion or natural slowness explains

@@ -72,8 +72,10 @@ RunDiagnosis::RunDiagnosis(const ScenarioOptions& options,
         m_diagnosis->GetAttribute("StartTime", asked);
         m_diagnosis->SetAttribute("StartTime", TimeValue(Max(start, asked.Get())));
         m_diagnosis->Setup(observation.Monitors());
-        const auto keep = [this](const IncidentEvent& event) {
+        const auto shown = ClusterDiagnosis::Of(observation.Monitors().at(0)->GetNode());
+        const auto keep = [this, shown](const IncidentEvent& event) {
             m_events[event.detector].push_back(event);
+            shown->Relay(event);
         };
         m_diagnosis->TraceConnectWithoutContext("Incident",
                                                 Callback<void, const IncidentEvent&>(keep));

@@ -16,24 +16,31 @@ RunQos::RunQos(const RunRecord& record,
                const faults::FaultLog& log,
                std::vector<ObserverPair> pairs,
                std::vector<std::string> detectors,
-               const RunSpan& span)
+               const RunSpan& span,
+               const std::map<std::string, Time>& graces,
+               std::vector<faults::PauseSpan> stalls)
     : m_record(record),
       m_log(log),
       m_pairs(std::move(pairs)),
       m_detectors(std::move(detectors)),
       m_span(span)
 {
+    stalls.append_range(m_log.pauses);
     for (const ObserverPair& pair : m_pairs)
     {
         const auto& excused = m_excused[pair] =
             faults::ExcusedTimes(m_log, pair.first, pair.second);
         for (const std::string& detector : m_detectors)
         {
-            m_reports[{detector, pair}] = detection::MeasureQos(m_record.MindOf(detector, pair),
-                                                                excused,
-                                                                ToNanos(m_span.begin),
-                                                                ToNanos(m_span.end),
-                                                                ToNanos(m_span.grace));
+            const auto& mind = m_record.MindOf(detector, pair);
+            const Time grace =
+                m_span.grace + (graces.contains(detector) ? graces.at(detector) : Time(0));
+            m_reports[{detector, pair}] = detection::MeasureQos(
+                mind,
+                faults::WithFrozenSuspicions(excused, stalls, pair.first, mind),
+                ToNanos(m_span.begin),
+                ToNanos(m_span.end),
+                ToNanos(grace));
         }
     }
 }

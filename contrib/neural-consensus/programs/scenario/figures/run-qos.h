@@ -35,12 +35,16 @@ class RunQos
      * @param pairs under watch, in order
      * @param detectors labels of those that ran
      * @param span of the run
+     * @param graces by label, what a detector that needs no heartbeats gets beyond that of `span`
+     * @param stalls of healthy hosts
      */
     RunQos(const RunRecord& record,
            const faults::FaultLog& log,
            std::vector<ObserverPair> pairs,
            std::vector<std::string> detectors,
-           const RunSpan& span);
+           const RunSpan& span,
+           const std::map<std::string, Time>& graces = {},
+           std::vector<faults::PauseSpan> stalls = {});
 
     const std::vector<ObserverPair>& GetPairs() const;
     const std::vector<std::string>& GetDetectors() const;

@@ -79,8 +79,7 @@ SettingOf(const ScenarioOptions& options,
     }
     if (!options.areReal)
     {
-        setting.warmUpHint =
-            options.command == "your-program" ? "SimulateWarmUp(Minutes(10))" : "--warm-up=10min";
+        setting.warmUpHint = options.deployment ? "--warm-up=10min" : "SimulateWarmUp(Minutes(10))";
     }
     setting.actsOn = cluster.ActsOn();
     if (options.areReal && options.actOn)
@@ -89,6 +88,11 @@ SettingOf(const ScenarioOptions& options,
     }
     setting.clientTimeout = TimeOf(cluster.Clients(), "Timeout");
     setting.retryTimeout = TimeOf(cluster.Clients(), "RetryTimeout");
+    // A lost request, or the search for a new leader, costs a client one try.
+    const Time oneTry = Min(setting.retryTimeout.value_or(setting.clientTimeout.value_or(Time(0))),
+                            setting.clientTimeout.value_or(Time::Max()));
+    setting.stallLimit = setting.healthyWait + 2 * Max(oneTry, Seconds(1));
+    setting.blockLimit = setting.healthyWait + Seconds(1);
     const ApplicationContainer& clients = cluster.Clients();
     if (std::all_of(clients.Begin(), clients.End(), [](Ptr<Application> client) {
             return IsOn(ApplicationContainer(client), "ClosedLoop");

@@ -42,6 +42,8 @@ struct RunSetting
     std::optional<Time> retryTimeout;       //!< of simulated clients that retry
     std::optional<Time> clientTimeout;      //!< after which simulated clients give a request up
     Time healthyWait;                       //!< that a request may need without any fault
+    Time stallLimit{Seconds(2)};            //!< for which writes may wait in vain without downtime
+    Time blockLimit{Seconds(2)};            //!< likewise, between two blocks of a chain
     std::optional<Time> thinkTime;          //!< if all clients run a closed loop
     std::string errorModel;                 //!< of the user, in words; or empty
     std::string fullBus;                    //!< a note on a CSMA bus that was full; or empty
@@ -53,7 +55,7 @@ struct RunSetting
     std::vector<judge::Congestion> congestion; //!< the longest first
     std::vector<std::string> notes;            //!< on what the record and the faults do not show
     std::string actsOn;                        //!< label of the detector that acts, or empty
-    PathDelay delay;
+    std::optional<PathDelay> delay;            //!< if it was measured, or no queue has changed it
     ProtocolTraits protocol;
     std::vector<RaftOperationOutcome> operations;     //!< of the operator
     std::map<std::string, std::string> detectorTexts; //!< by label, the name with its keys

@@ -127,10 +127,7 @@ RunSummary::RunSummary(const RunRecord& record,
     }
     for (std::size_t place = 0; place < m_log.faults.size(); ++place)
     {
-        if (!m_log.faults[place].ofNetwork)
-        {
-            JudgeFault(place);
-        }
+        JudgeFault(place);
     }
     for (const auto& detector : m_qos.GetDetectors())
     {
@@ -186,6 +183,12 @@ RunSummary::GetFaults() const
     return m_faults;
 }
 
+const std::vector<FaultOutcome>&
+RunSummary::GetPartitions() const
+{
+    return m_partitions;
+}
+
 const std::map<std::string, DetectorOutcome>&
 RunSummary::GetDetectors() const
 {
@@ -217,6 +220,10 @@ void
 RunSummary::SetSetting(RunSetting setting)
 {
     m_setting = std::move(setting);
+    const RunSpan& span = m_qos.GetSpan();
+    m_outages = MeasureOutages(m_record, m_log, span, m_setting, m_voters);
+    m_clients = MeasureClients(m_record, m_log, span, m_setting);
+    m_eachClient = MeasureEachClient(m_record, m_log, span, m_setting);
 }
 
 void
@@ -231,26 +238,28 @@ RunSummary::GetSafety() const
     return m_safety;
 }
 
-ClusterOutages
-RunSummary::GetOutages(const std::vector<RaftOperationOutcome>& operations) const
+const ClusterOutages&
+RunSummary::GetOutages() const
 {
-    return MeasureOutages(m_record, m_log, m_qos.GetSpan(), m_setting, m_voters, operations);
+    return m_outages;
 }
 
-std::optional<ClusterOutages>
+const ClusterOutages*
 RunSummary::GetOutagesOfLeaders() const
 {
-    if (m_setting.protocol.kind != ProtocolTraits::Kind::LOG)
-    {
-        return std::nullopt;
-    }
-    return GetOutages(m_setting.operations);
+    return m_setting.protocol.kind == ProtocolTraits::Kind::LOG ? &m_outages : nullptr;
 }
 
-ClientFigures
+const ClientFigures&
 RunSummary::GetClients() const
 {
-    return MeasureClients(m_record, m_log, m_qos.GetSpan(), m_setting);
+    return m_clients;
+}
+
+const std::map<uint32_t, ClientFigures>&
+RunSummary::GetEachClient() const
+{
+    return m_eachClient;
 }
 
 void
@@ -283,7 +292,7 @@ RunSummary::JudgeFault(std::size_t place)
             JudgeClass(outcome, detector);
         }
     }
-    m_faults.push_back(std::move(outcome));
+    (fault.ofNetwork ? m_partitions : m_faults).push_back(std::move(outcome));
 }
 
 /** @param cutOff after which the observer's mind does not count */
@@ -476,17 +485,23 @@ RunSummary::JudgeDetector(const std::string& detector) const
     }
     outcome.mistakesOfImpaired = CountMistakesOfImpaired(detector);
     std::vector<Time> times;
-    for (const FaultOutcome& each : m_faults)
+    for (const std::vector<FaultOutcome>* outcomes : {&m_faults, &m_partitions})
     {
-        if (faults::Describe(each.fault.kind).isUnreachable &&
-            each.suspected.at(detector).observers > 0)
+        for (const FaultOutcome& each : *outcomes)
         {
-            ++outcome.outages;
-            if (const auto median = each.suspected.at(detector).median)
+            const FaultNotice& notice = each.suspected.at(detector);
+            if (faults::Describe(each.fault.kind).isUnreachable && notice.observers > 0)
             {
-                times.push_back(*median);
+                ++outcome.outages;
+                if (notice.median)
+                {
+                    times.push_back(*notice.median);
+                }
             }
         }
+    }
+    for (const FaultOutcome& each : m_faults)
+    {
         if (const auto reported = each.reported.find(detector); reported != each.reported.end())
         {
             ++outcome.classifiable;

@@ -80,6 +80,7 @@ class RunSummary
     /** @param models by the label of each neural detector */
     void SetModels(std::map<std::string, ModelInUse> models);
 
+    /** Measures the cluster and its clients, whose figures depend on it. */
     void SetSetting(RunSetting setting);
     void SetSafety(SafetyVerdict verdict);
     void SetIncidents(std::vector<IncidentTable> tables);
@@ -92,19 +93,23 @@ class RunSummary
     const RunSetting& GetSetting() const;
     const SafetyVerdict& GetSafety() const;
     const std::vector<FaultOutcome>& GetFaults() const;
+    /** @return the same for the partitions that the network has made by itself */
+    const std::vector<FaultOutcome>& GetPartitions() const;
     const std::vector<IncidentTable>& GetIncidents() const;
     const std::map<std::string, DetectorOutcome>& GetDetectors() const;
 
     /** @return the incidents of a detector; null if it has no diagnosis */
     const IncidentTable* DiagnosisOf(const std::string& detector) const;
 
-    /** @param operations that changed who votes */
-    ClusterOutages GetOutages(const std::vector<RaftOperationOutcome>& operations) const;
+    const ClusterOutages& GetOutages() const;
 
-    /** @return the same for this run's operations; nothing for a chain of blocks, or no protocol */
-    std::optional<ClusterOutages> GetOutagesOfLeaders() const;
+    /** @return the same; null for a chain of blocks, or no protocol */
+    const ClusterOutages* GetOutagesOfLeaders() const;
 
-    ClientFigures GetClients() const;
+    const ClientFigures& GetClients() const;
+
+    /** @return the same for each client that has made a request */
+    const std::map<uint32_t, ClientFigures>& GetEachClient() const;
 
   private:
     void JudgeFault(std::size_t place);
@@ -132,7 +137,11 @@ class RunSummary
     RunSetting m_setting;
     SafetyVerdict m_safety;
     std::vector<IncidentTable> m_incidents;
+    ClusterOutages m_outages;
+    ClientFigures m_clients;
+    std::map<uint32_t, ClientFigures> m_eachClient;
     std::vector<FaultOutcome> m_faults;
+    std::vector<FaultOutcome> m_partitions;
     std::map<std::string, DetectorOutcome> m_detectors;
 };
 

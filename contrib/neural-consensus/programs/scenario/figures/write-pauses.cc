@@ -1,5 +1,7 @@
 #include "write-pauses.h"
 
+#include "model/environment/host/nanos.h"
+
 #include <algorithm>
 #include <iterator>
 
@@ -7,16 +9,15 @@ namespace ns3
 {
 
 std::vector<Time>
-WritesOf(const std::vector<ClientOperation>& operations)
+WritesOf(const RunRecord& record)
 {
     std::vector<Time> writes;
-    for (const auto& operation : operations)
-    {
-        if (operation.known && operation.put)
+    record.requests.ForEach([&writes](const RequestRecord& request) {
+        if (request.isWrite && request.isAnswered)
         {
-            writes.push_back(operation.ret);
+            writes.push_back(ToTime(request.call + request.waited));
         }
-    }
+    });
     std::sort(writes.begin(), writes.end());
     return writes;
 }

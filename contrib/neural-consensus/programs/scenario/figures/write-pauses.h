@@ -11,8 +11,8 @@
 namespace ns3
 {
 
-/** @return when each committed write was answered, in order */
-std::vector<Time> WritesOf(const std::vector<ClientOperation>& operations);
+/** @return when each write was answered, in order */
+std::vector<Time> WritesOf(const RunRecord& record);
 
 /** A time in which no write was answered. */
 struct WritePause

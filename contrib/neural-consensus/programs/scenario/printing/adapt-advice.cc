@@ -33,12 +33,10 @@ bool
 HasWorked(const RunSummary& summary)
 {
     const RunSpan& span = summary.GetQos().GetSpan();
-    const std::optional<ClusterOutages> outages = summary.GetOutagesOfLeaders();
-    const bool isChain = summary.GetSetting().protocol.kind == ProtocolTraits::Kind::CHAIN;
-    const Time halted = isChain   ? MeasureCluster(summary.GetRecord(), span).longestPause
-                        : outages ? outages->downtime
-                                  : Time(0);
-    const ClientFigures clients = summary.GetClients();
+    const Time halted = summary.GetSetting().protocol.kind == ProtocolTraits::Kind::NONE
+                            ? Time(0)
+                            : summary.GetOutages().downtime.Length();
+    const ClientFigures& clients = summary.GetClients();
     return 2 * halted <= span.end - span.begin && 2 * clients.answered >= clients.operations;
 }
 

@@ -124,9 +124,19 @@ RowsOfFaults(const std::vector<FaultOutcome>& faults, const FaultColumns& column
              NewLeaderAfter(outcome, columns.outages),
              incidents});
     }
-    for (const IncidentCells& each : cells.withoutFault)
+    for (IncidentCells& each : cells.withoutFault)
     {
-        rows.push_back({each.span.start, std::nullopt, each.origin, NOTHING, NOTHING, {each}});
+        FaultRow row{each.span.start, std::nullopt, each.origin, NOTHING, NOTHING, {}};
+        const auto partition = std::ranges::find_if(columns.partitions, [&](const auto& outcome) {
+            return each.concerns.contains(outcome.place);
+        });
+        if (partition != columns.partitions.end())
+        {
+            row.suspected = SuspectedAfter(*partition, columns.detector);
+            row.newLeader = NewLeaderAfter(*partition, columns.outages);
+        }
+        row.incidents.push_back(std::move(each));
+        rows.push_back(std::move(row));
     }
     std::stable_sort(rows.begin(), rows.end(), [](const FaultRow& a, const FaultRow& b) {
         return a.start < b.start;

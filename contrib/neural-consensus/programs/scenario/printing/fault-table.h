@@ -6,16 +6,19 @@
 #include "programs/scenario/figures/run-summary.h"
 #include "wrapped-text.h"
 
+#include <span>
+
 namespace ns3
 {
 
 /** What the table of faults shows beside the faults. A part that is missing has no columns. */
 struct FaultColumns
 {
-    std::string detector;                    //!< label of the one whose suspicions are timed
-    const IncidentTable* diagnosis{nullptr}; //!< of that detector
-    const ClusterOutages* outages{nullptr};  //!< of a protocol with a leader
-    faults::Nanos end{};                     //!< of the run
+    std::string detector;                       //!< label of the one whose suspicions are timed
+    const IncidentTable* diagnosis{nullptr};    //!< of that detector
+    const ClusterOutages* outages{nullptr};     //!< of a protocol with a leader
+    faults::Nanos end{};                        //!< of the run
+    std::span<const FaultOutcome> partitions{}; //!< that the network has made by itself
 };
 
 /** A fault with what became of it, or an incident without a fault. A cell with nothing is "-". */

@@ -142,7 +142,11 @@ CellsOfDiagnosis(const IncidentTable& table, const std::set<std::size_t>& inject
     {
         for (const Spells& group : GroupByWords(spells))
         {
-            cells.withoutFault.push_back(CellsOfGroup(group));
+            IncidentCells& row = cells.withoutFault.emplace_back(CellsOfGroup(group));
+            if (const auto& delays = group.front()->delays; !delays.empty())
+            {
+                row.delay = delays.begin()->second; // after a partition that the network has made
+            }
         }
     }
     std::map<std::size_t, Misses> missesOfFault;

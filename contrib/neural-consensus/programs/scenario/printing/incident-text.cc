@@ -4,8 +4,10 @@
 #include "model/environment/host/nanos.h"
 #include "programs/files/print-table.h"
 #include "programs/files/row-writer.h"
+#include "programs/files/short-words.h"
 #include "programs/judge/incident-claims.h"
 
+#include <format>
 #include <map>
 #include <set>
 
@@ -89,6 +91,26 @@ WriteJudged(std::ostream& out, const std::string& detector, const judge::JudgedI
 
 } // namespace
 
+std::string
+TellOutcomes(const DiagnosisCounts& counts)
+{
+    const std::size_t wrong = counts.openings - counts.right - counts.partlyRight;
+    return std::format("{} right", counts.right) +
+           (counts.partlyRight > 0 ? std::format(", {} partly right", counts.partlyRight) : "") +
+           (wrong > 0 ? std::format(", {} wrong", wrong) : "");
+}
+
+std::string
+TellUnidentifiable(const DiagnosisCounts& counts)
+{
+    const std::string faint = Counted(counts.faint, "fault was", "faults were") + " too faint";
+    const std::string alike =
+        Counted(counts.lookAlike, "fault looks", "faults look") + " like another one";
+    return counts.lookAlike == 0 ? (counts.faint == 0 ? "" : faint)
+           : counts.faint == 0   ? alike
+                                 : faint + ", and " + alike;
+}
+
 void
 PrintIncidents(std::ostream& out, const IncidentTable& table)
 {
@@ -123,6 +145,10 @@ PrintIncidents(std::ostream& out, const IncidentTable& table)
             << " with " << notInjected << ", " << outcomes["missed"] << " missed\n";
     }
     const DiagnosisCounts counts = CountsOf(table);
+    if (counts.right < counts.openings)
+    {
+        out << "Openings: " << TellOutcomes(counts) << '\n';
+    }
     if (counts.congested > 0)
     {
         out << "Openings that congestion explains: " << counts.congested << '\n';

@@ -9,6 +9,12 @@
 namespace ns3
 {
 
+/** @return such as "7 right, 2 partly right, 1 wrong" */
+std::string TellOutcomes(const DiagnosisCounts& counts);
+
+/** @return such as "2 faults were too faint", of those without a right incident; or nothing */
+std::string TellUnidentifiable(const DiagnosisCounts& counts);
+
 /** Prints the first rows, and counts the outcomes if there are more. */
 void PrintIncidents(std::ostream& out, const IncidentTable& table);
 

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <format>
 #include <functional>
 #include <sstream>
 
@@ -229,7 +230,9 @@ NotesOnFaults(const faults::FaultPlan& plan,
     {
         const bool silences = fault.kind == faults::FaultKind::HOST_CRASH ||
                               fault.kind == faults::FaultKind::BLACKOUT;
-        notes.push_back("Node " + fault.target +
+        notes.push_back(std::format("The relay with node={} (ns-3's node id {})",
+                                    fault.node != 0 ? fault.node : fault.links.at(0).from,
+                                    fault.target) +
                         ", which is no server, had a fault: " + faults::FaultKindName(fault.kind) +
                         (silences ? "" : ", which spares what it relays") + ". In this run: at " +
                         InSeconds(ToTime(fault.span.start), 6));
@@ -246,6 +249,23 @@ NotesOnFaults(const faults::FaultPlan& plan,
     if (!missed.empty())
     {
         notes.push_back("The run or its servers ended before these faults were due:" + missed);
+    }
+    return notes;
+}
+
+std::vector<std::string>
+NotesOnReplay(const std::vector<std::string>& ofFile, Time repetition, Time end)
+{
+    std::vector<std::string> notes;
+    notes.reserve(ofFile.size() + 1);
+    for (const std::string& note : ofFile)
+    {
+        notes.push_back("In the network's file, " + note);
+    }
+    if (repetition.IsStrictlyPositive() && end > repetition)
+    {
+        notes.push_back("What was measured of the network lasts " + InSeconds(repetition, 6) +
+                        ", and then begins anew");
     }
     return notes;
 }

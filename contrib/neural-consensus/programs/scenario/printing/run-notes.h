@@ -35,6 +35,11 @@ std::vector<std::string> NotesOnFaults(const faults::FaultPlan& plan,
                                        const std::vector<faults::FaultRecord>& ofRelays,
                                        Time duration);
 
+/** @return how a measured network was read and replayed, where a user might not expect it */
+std::vector<std::string> NotesOnReplay(const std::vector<std::string>& ofFile,
+                                       Time repetition,
+                                       Time end);
+
 } // namespace ns3
 
 #endif /* RUN_NOTES_H */

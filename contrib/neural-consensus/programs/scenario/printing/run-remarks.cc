@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "run-remarks.h"
 
+#include "client-text.h"
 #include "congestion-text.h"
 #include "model/detector/forecast/false-positive-cost.h"
 #include "plain-words.h"
@@ -34,17 +35,19 @@ NotesOnSlowness(const RunSummary& summary)
 } // namespace
 
 std::vector<std::string>
-Notes(const RunSummary& summary,
-      const ClientFigures& clients,
-      const ClusterOutages* outages,
-      Floors floors)
+Notes(const RunSummary& summary, Floors floors)
 {
+    const ClusterOutages* outages = summary.GetOutagesOfLeaders();
     std::vector<std::string> notes = NotesOn(summary.GetRecord(),
                                              summary.GetLog(),
                                              summary.GetQos().GetSpan(),
                                              summary.GetSetting(),
-                                             clients,
+                                             summary.GetClients(),
                                              outages);
+    if (const std::string worst = NoteOnWorstClient(summary.GetEachClient()); !worst.empty())
+    {
+        notes.push_back(worst);
+    }
     const std::vector<std::string> ofNetwork = NotesOnSlowness(summary);
     notes.insert(notes.begin(), ofNetwork.begin(), ofNetwork.end());
     notes.insert(notes.begin(),
@@ -78,8 +81,7 @@ std::vector<std::string>
 Remarks(const RunSummary& summary, const std::vector<std::string>& notes)
 {
     std::vector<std::string> remarks;
-    if (const std::size_t partitions = summary.GetLog().faults.size() - summary.GetFaults().size();
-        partitions > 0)
+    if (const std::size_t partitions = summary.GetPartitions().size(); partitions > 0)
     {
         remarks.push_back("Network: " + Counted(partitions, "partition", "partitions") +
                           " that no fault injected, in which servers had no path to each other");

@@ -18,11 +18,8 @@ enum class Floors : uint8_t
     LEFT_OUT
 };
 
-/** @return all notes of a run. `outages` is null for a protocol without a leader. */
-std::vector<std::string> Notes(const RunSummary& summary,
-                               const ClientFigures& clients,
-                               const ClusterOutages* outages,
-                               Floors floors = Floors::NOTED);
+/** @return all notes of a run */
+std::vector<std::string> Notes(const RunSummary& summary, Floors floors = Floors::NOTED);
 
 /** @return the lines on what else a reader has to know, which end with the notes */
 std::vector<std::string> Remarks(const RunSummary& summary, const std::vector<std::string>& notes);

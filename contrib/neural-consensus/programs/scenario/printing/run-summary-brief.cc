@@ -3,6 +3,7 @@
 
 #include "fault-rows-json.h"
 #include "fault-table.h"
+#include "incident-text.h"
 #include "model/environment/host/nanos.h"
 #include "plain-words.h"
 #include "programs/judge/incident-claims.h"
@@ -42,15 +43,16 @@ TellLimits(const ReasonCounts::Counts& suspicions)
 }
 
 std::string
-TellCluster(const RunSummary& summary, const ClusterOutages& outages)
+TellCluster(const RunSummary& summary)
 {
+    const ClusterOutages& outages = summary.GetOutages();
     const ProtocolTraits& protocol = summary.GetSetting().protocol;
     const RunRecord& record = summary.GetRecord();
     const RunSpan& span = summary.GetQos().GetSpan();
     const ClusterFigures cluster = MeasureCluster(record, span);
     const std::string length = RoundedSeconds(span.end - span.begin);
     const std::string downtime =
-        outages.isDowntimeKnown ? " and " + RoundedSeconds(outages.downtime) + " of downtime" : "";
+        " and " + RoundedSeconds(outages.downtime.Length()) + " of downtime";
     if (protocol.kind == ProtocolTraits::Kind::CHAIN)
     {
         const bool hasHalted = record.leastMargin && *record.leastMargin <= 0;
@@ -65,7 +67,8 @@ TellCluster(const RunSummary& summary, const ClusterOutages& outages)
     return protocol.title + ": " +
            (outages.needsLeader ? Counted(cluster.elections, "election", "elections")
                                 : "no leader") +
-           (record.firstCommit ? downtime : " and NO COMMIT") + " in " + length + ".";
+           (record.firstCommit || !summary.GetSetting().hasLog ? downtime : " and NO COMMIT") +
+           " in " + length + ".";
 }
 
 std::string
@@ -218,7 +221,12 @@ TellDiagnosis(const DiagnosisCounts& counts)
     {
         text += ", open for " + RoundedSeconds(ToTime(counts.falseTime - counts.overstay));
     }
-    text += ". It opened " + Counted(counts.openings, "incident", "incidents") + " in all.";
+    text += ". It opened " + Counted(counts.openings, "incident", "incidents") + " in all";
+    text += counts.openings > 0 ? ": " + TellOutcomes(counts) + "." : ".";
+    if (const std::string undiagnosed = TellUnidentifiable(counts); !undiagnosed.empty())
+    {
+        text += " " + undiagnosed + ".";
+    }
     if (counts.congested > 0)
     {
         text += " Congestion or natural slowness explains " +
@@ -261,7 +269,8 @@ ColumnsOf(const RunSummary& summary, const std::string& detector, const ClusterO
     return {summary.GetDetectors().count(detector) > 0 ? detector : "", // the oracle suspects none
             summary.DiagnosisOf(detector),
             outages != nullptr && outages->needsLeader ? outages : nullptr,
-            ToNanos(summary.GetQos().GetSpan().end)};
+            ToNanos(summary.GetQos().GetSpan().end),
+            summary.GetPartitions()};
 }
 
 void
@@ -275,7 +284,7 @@ PrintDetectorTable(std::ostream& out, const RunSummary& summary)
     if (!summary.GetIncidents().empty())
     {
         table.front().insert(table.front().end(),
-                             {"faults diagnosed", "false incidents", "all ones"});
+                             {"faults diagnosed", "false incidents", "right ones"});
     }
     const auto hasCongested = [](const IncidentTable& each) {
         return CountsOf(each).congested > 0;
@@ -301,7 +310,7 @@ PrintDetectorTable(std::ostream& out, const RunSummary& summary)
             row.push_back(OutOf(counts.correct, counts.faults));
             row.push_back(std::to_string(counts.falseIncidents) +
                           (counts.falseTime > faults::Nanos{} ? time : ""));
-            row.push_back(std::to_string(counts.openings));
+            row.push_back(std::to_string(counts.right) + " of " + std::to_string(counts.openings));
             row.push_back(std::to_string(counts.congested));
         }
         row.resize(table.front().size(), "-");
@@ -316,8 +325,7 @@ PrintBrief(std::ostream& out, const RunSummary& summary)
 {
     const ProtocolTraits& protocol = summary.GetSetting().protocol;
     const std::vector<RaftOperationOutcome>& operations = summary.GetSetting().operations;
-    const std::optional<ClusterOutages> measured = summary.GetOutagesOfLeaders();
-    const ClusterOutages* outages = measured ? &*measured : nullptr;
+    const ClusterOutages* outages = summary.GetOutagesOfLeaders();
     const std::string detector = MainDetector(summary);
     PrintModels(out, summary);
     const TextTable faults =
@@ -354,15 +362,14 @@ PrintBrief(std::ostream& out, const RunSummary& summary)
     }
     if (protocol.kind != ProtocolTraits::Kind::NONE)
     {
-        PrintWrapped(out,
-                     TellCluster(summary, measured ? *measured : summary.GetOutages(operations)));
+        PrintWrapped(out, TellCluster(summary));
     }
     if (outages != nullptr)
     {
         PrintEarlyLeaves(out, summary.GetFaults(), *outages);
     }
     PrintOperations(out, operations);
-    const ClientFigures clients = summary.GetClients();
+    const ClientFigures& clients = summary.GetClients();
     if (clients.operations > 0)
     {
         PrintWrapped(out, TellClients(clients));
@@ -381,24 +388,21 @@ PrintBrief(std::ostream& out, const RunSummary& summary)
                                  summary.GetSetting().servers,
                                  length));
     }
-    for (const std::string& remark :
-         Remarks(summary, Notes(summary, clients, outages, Floors::LEFT_OUT)))
+    for (const std::string& remark : Remarks(summary, Notes(summary, Floors::LEFT_OUT)))
     {
         PrintWrapped(out, remark);
     }
 }
 
 nlohmann::ordered_json
-DescribeBrief(const RunSummary& summary,
-              const ClientFigures& clients,
-              const ClusterOutages* outages)
+DescribeBrief(const RunSummary& summary)
 {
+    const ClientFigures& clients = summary.GetClients();
+    const ClusterOutages* outages = summary.GetOutagesOfLeaders();
     std::vector<std::string> ofCluster;
     if (summary.GetSetting().protocol.kind != ProtocolTraits::Kind::NONE)
     {
-        ofCluster.push_back(TellCluster(
-            summary,
-            outages != nullptr ? *outages : summary.GetOutages(summary.GetSetting().operations)));
+        ofCluster.push_back(TellCluster(summary));
     }
     if (clients.operations > 0)
     {
@@ -414,8 +418,7 @@ DescribeBrief(const RunSummary& summary,
     }
     const std::vector<FaultCost> costs =
         clients.operations > 0 ? MeasureFaultCosts(summary, outages) : std::vector<FaultCost>();
-    const std::vector<std::string> remarks =
-        Remarks(summary, Notes(summary, clients, outages, Floors::LEFT_OUT));
+    const std::vector<std::string> remarks = Remarks(summary, Notes(summary, Floors::LEFT_OUT));
     nlohmann::ordered_json tables = nlohmann::ordered_json::array();
     for (const std::string& detector : detectors)
     {

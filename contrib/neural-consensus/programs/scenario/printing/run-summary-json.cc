@@ -6,6 +6,7 @@
 #include "programs/files/provenance.h"
 #include "programs/scenario/figures/cluster-figures.h"
 #include "programs/scenario/figures/write-pauses.h"
+#include "programs/scenario/setup/repeated-run.h"
 #include "real-time-summary.h"
 #include "run-remarks.h"
 #include "safety-text.h"
@@ -25,7 +26,7 @@
  *   topology's bound on the 99th percentile, without the moments in which a path holds back all
  *   packets
  * - `network.path_latency_s` and `.jitter_s` are measured on heartbeats; in a run without any, they
- *   are the topology's estimates
+ *   are the topology's estimates, or null if it has none or a link was busy
  * - `network.partitions`: on your own nodes, the number of partitions that the network caused by
  *   itself
  * - `operations`: when each `--operation` completed, or why it was abandoned
@@ -109,7 +110,7 @@ SecondsOf(std::optional<faults::Nanos> time)
 }
 
 Json
-DescribeNetwork(const ConsensusTopology& network, const PathDelay& delay)
+DescribeNetwork(const ConsensusTopology& network, const std::optional<PathDelay>& delay)
 {
     Json parameters = Json::object();
     for (const auto& [name, value] : network.Parameters())
@@ -124,9 +125,9 @@ DescribeNetwork(const ConsensusTopology& network, const PathDelay& delay)
     return {{"parameters", parameters},
             {"hosts", hosts},
             {"gaps", network.Gaps()},
-            {"path_latency_s", SecondsOf(std::optional(delay.latency))},
+            {"path_latency_s", delay ? SecondsOf(std::optional(delay->latency)) : Json()},
             {"usual_latency_s", SecondsOf(std::optional(network.UsualLatency()))},
-            {"jitter_s", SecondsOf(std::optional(delay.jitter))}};
+            {"jitter_s", delay ? SecondsOf(std::optional(delay->jitter)) : Json()}};
 }
 
 Json
@@ -139,7 +140,7 @@ Describe(const FaultNotice& notice)
 }
 
 Json
-DescribeClients(const ClientFigures& clients, const RunSpan& span, Time limit)
+DescribeClients(const ClientFigures& clients, const RunSpan& span, const RunSetting& setting)
 {
     const LatencyRecord& latencies = clients.latencies;
     return {
@@ -149,7 +150,8 @@ DescribeClients(const ClientFigures& clients, const RunSpan& span, Time limit)
          static_cast<double>(clients.answered) / (span.end - span.begin).GetSeconds()},
         {"availability", clients.availability ? Json(*clients.availability) : Json(nullptr)},
         {"lost_s_per_hour", clients.lostShare ? Json(3600 * *clients.lostShare) : Json(nullptr)},
-        {"latency_limit_s", SecondsOf(std::optional(limit))},
+        {"latency_limit_s", SecondsOf(std::optional(setting.latencyLimit))},
+        {"stall_limit_s", SecondsOf(std::optional(setting.stallLimit))},
         {"latency_s",
          {{"p50", SecondsOf(latencies.Percentile(0.5))},
           {"p90", SecondsOf(latencies.Percentile(0.9))},
@@ -163,6 +165,7 @@ AddFailover(const std::optional<faults::Failover>& failover, Json& fault)
 {
     const Json none(nullptr);
     const bool isDone = failover && failover->isDone;
+    fault["leader_lost_s"] = failover ? SecondsOf(std::optional(failover->start)) : none;
     fault["failover_s"] = isDone ? SecondsOf(std::optional(failover->Length())) : none;
     fault["detection_s"] = isDone ? SecondsOf(std::optional(failover->detection)) : none;
     fault["election_s"] = isDone ? SecondsOf(std::optional(failover->election)) : none;
@@ -181,8 +184,8 @@ PerCommit(uint64_t amount, const ClusterFigures& cluster)
 Json
 DescribeDowntime(const ClusterOutages& outages)
 {
-    return {{"downtime_s",
-             outages.isDowntimeKnown ? SecondsOf(std::optional(outages.downtime)) : Json()},
+    return {{"downtime_s", SecondsOf(std::optional(outages.downtime.Length()))},
+            {"downtime_from_s", SecondsOf(std::optional(outages.endOfStartUp))},
             {"uptime", outages.uptime ? Json(*outages.uptime) : Json()}};
 }
 
@@ -202,7 +205,7 @@ DescribeLog(const RunRecord& run, const RunSpan& span, const ClusterOutages& out
 }
 
 Json
-DescribeChain(const RunRecord& run, const RunSpan& span)
+DescribeChain(const RunRecord& run, const RunSpan& span, Time blockLimit)
 {
     const ClusterFigures cluster = MeasureCluster(run, span);
     return {{"blocks", cluster.commits},
@@ -210,6 +213,7 @@ DescribeChain(const RunRecord& run, const RunSpan& span)
             {"bytes_per_commit", PerCommit(run.messageBytes, cluster)},
             {"most_rounds", cluster.highestAttempt},
             {"longest_pause_s", SecondsOf(std::optional(cluster.longestPause))},
+            {"stall_limit_s", SecondsOf(std::optional(blockLimit))},
             {"startup_s", SecondsOf(cluster.startUp)},
             {"least_margin", run.leastMargin ? Json(*run.leastMargin) : Json(nullptr)}};
 }
@@ -324,10 +328,15 @@ WriteSummaryJson(std::ostream& out,
         const bool isControl = model.origin == neural::ForecastOrigin::CONTROL;
         addModel(isControl ? "" : model.detector.settings.forecast);
     }
+    Json& inputs = summary["inputs"] = Json::object();
+    for (const std::string& file : HashedInputsOf(options))
+    {
+        inputs[file] = {{"sha256", Sha256Of(file)}};
+    }
     summary["network"] = DescribeNetwork(network, run.GetSetting().delay);
     if (network.IsAdopted())
     {
-        summary["network"]["partitions"] = run.GetLog().faults.size() - run.GetFaults().size();
+        summary["network"]["partitions"] = run.GetPartitions().size();
     }
     for (const StallSource& source : options.stalls)
     {
@@ -343,25 +352,24 @@ WriteSummaryJson(std::ostream& out,
         summary["system"] = protocol.name;
     }
     const RunSpan& span = run.GetQos().GetSpan();
-    const std::optional<ClusterOutages> outages = run.GetOutagesOfLeaders();
+    const ClusterOutages* outages = run.GetOutagesOfLeaders();
     if (protocol.kind != ProtocolTraits::Kind::NONE)
     {
         Json& cluster = summary[protocol.summaryKey];
         cluster = outages ? DescribeLog(run.GetRecord(), span, *outages)
-                          : DescribeChain(run.GetRecord(), span);
-        cluster.update(DescribeDowntime(outages ? *outages : run.GetOutages(operations)));
+                          : DescribeChain(run.GetRecord(), span, run.GetSetting().blockLimit);
+        cluster.update(DescribeDowntime(run.GetOutages()));
     }
     if (!run.GetSetting().actsOn.empty())
     {
         summary["acts_on"] = run.GetSetting().actsOn;
     }
-    const ClientFigures clients = run.GetClients();
     if (protocol.kind != ProtocolTraits::Kind::NONE)
     {
-        summary["clients"] = DescribeClients(clients, span, run.GetSetting().latencyLimit);
+        summary["clients"] = DescribeClients(run.GetClients(), span, run.GetSetting());
     }
     summary["safety"] = DescribeSafety(run.GetSafety());
-    summary["notes"] = Notes(run, clients, outages ? &*outages : nullptr);
+    summary["notes"] = Notes(run);
     if (!run.GetRecord().lateness.empty())
     {
         summary["real_time"] = DescribeRealTime(run.GetRecord());
@@ -377,7 +385,8 @@ WriteSummaryJson(std::ostream& out,
                                  {"failure", failure.empty() ? Json(nullptr) : Json(failure)}});
     }
     Json& faultList = summary["faults"] = Json::array();
-    const std::vector<Time> writes = WritesOf(run.GetRecord().operations);
+    const std::vector<Time> writes =
+        run.GetFaults().empty() ? std::vector<Time>() : WritesOf(run.GetRecord());
     for (std::size_t i = 0; i < run.GetFaults().size(); ++i)
     {
         const FaultOutcome& outcome = run.GetFaults()[i];
@@ -449,8 +458,12 @@ WriteSummaryJson(std::ostream& out,
             const DiagnosisCounts counts = CountsOf(*diagnosis);
             figures["diagnosis"] = {{"faults", counts.faults},
                                     {"correct", counts.correct},
+                                    {"too_faint", counts.faint},
+                                    {"look_alike", counts.lookAlike},
                                     {"false_incidents", counts.falseIncidents},
                                     {"all_incidents", counts.openings},
+                                    {"right_incidents", counts.right},
+                                    {"partly_right_incidents", counts.partlyRight},
                                     {"false_s", SecondsOf(std::optional(counts.falseTime))},
                                     {"congested_incidents", counts.congested}};
         }
@@ -471,7 +484,7 @@ WriteSummaryJson(std::ostream& out,
             }
         }
     }
-    summary["brief"] = DescribeBrief(run, clients, outages ? &*outages : nullptr);
+    summary["brief"] = DescribeBrief(run);
     summary["files"] = files;
     out << summary.dump(2) << '\n';
 }

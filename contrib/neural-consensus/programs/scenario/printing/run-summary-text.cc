@@ -117,12 +117,11 @@ PrintCluster(std::ostream& out, const RunSummary& summary, const ClusterOutages*
                     ? "Warm-up: until " + Rounded(span.begin.GetSeconds())
                     : "Start-up: first commit after " + Rounded(cluster.startUp->GetSeconds()))
             << " s";
-        if (const ClusterOutages down = outages != nullptr ? *outages : summary.GetOutages({});
-            down.uptime)
+        if (const ClusterOutages& down = summary.GetOutages(); down.uptime)
         {
             const bool isCut = down.endOfStartUp < span.begin + *cluster.startUp;
             out << "; since " << (isCut ? Rounded(down.endOfStartUp.GetSeconds()) + " s" : "then")
-                << " down for " << Rounded(down.downtime.GetSeconds()) << " s, uptime "
+                << " down for " << Rounded(down.downtime.Length().GetSeconds()) << " s, uptime "
                 << Rounded(100 * *down.uptime) << " %";
         }
         out << '\n';
@@ -282,22 +281,20 @@ PrintTotals(std::ostream& out, const RunSummary& summary)
 void
 PrintVerbose(std::ostream& out, const RunSummary& summary)
 {
-    const std::optional<ClusterOutages> measured = summary.GetOutagesOfLeaders();
-    const ClusterOutages* outages = measured ? &*measured : nullptr;
-    PrintFaults(out, summary, measured && measured->needsLeader ? outages : nullptr);
+    const ClusterOutages* outages = summary.GetOutagesOfLeaders();
+    PrintFaults(out, summary, outages != nullptr && outages->needsLeader ? outages : nullptr);
     for (const IncidentTable& table : summary.GetIncidents())
     {
         PrintIncidents(out, table);
     }
     out << '\n';
     PrintCluster(out, summary, outages);
-    const ClientFigures clients = summary.GetClients();
-    PrintClients(out, summary, clients);
+    PrintClients(out, summary, summary.GetClients());
     if (summary.GetSetting().protocol.kind != ProtocolTraits::Kind::NONE)
     {
         out << TellSafety(summary.GetSafety()) << '\n';
     }
-    for (const std::string& remark : Remarks(summary, Notes(summary, clients, outages)))
+    for (const std::string& remark : Remarks(summary, Notes(summary)))
     {
         out << remark << '\n';
     }

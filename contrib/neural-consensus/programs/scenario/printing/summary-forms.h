@@ -17,15 +17,10 @@ namespace ns3
 void PrintBrief(std::ostream& out, const RunSummary& summary);
 
 /**
- * @param summary of the run
- * @param clients of that summary
- * @param outages of that summary; null for a protocol without a leader
  * @return the brief form's verdicts and rows for summary.json: those of the main detector, and
  *         then those of each other one that has a diagnosis
  */
-nlohmann::ordered_json DescribeBrief(const RunSummary& summary,
-                                     const ClientFigures& clients,
-                                     const ClusterOutages* outages);
+nlohmann::ordered_json DescribeBrief(const RunSummary& summary);
 
 /**
  * Prints how cluster and clients fared, which operations were not done, and when each detector

@@ -10,6 +10,7 @@
 #include "ns3/uinteger.h"
 
 #include <algorithm>
+#include <bit>
 #include <cmath>
 #include <stdexcept>
 
@@ -252,6 +253,23 @@ Time
 ClusterObservation::Period() const
 {
     return TimeOfMonitors(m_monitors, "Interval");
+}
+
+std::map<std::string, Time>
+ClusterObservation::OwnGraces() const
+{
+    std::map<std::string, Time> graces;
+    for (const Detector& detector : m_detectors)
+    {
+        if (const auto swim = DynamicCast<SwimApplication>(detector.carrier))
+        {
+            // One round for the peer to learn that it is suspected, and then its denial spreads.
+            TimeValue round;
+            swim->GetAttribute("ProbeInterval", round);
+            graces[swim->Label()] = round.Get() * (1 + std::bit_width(m_servers - 1));
+        }
+    }
+    return graces;
 }
 
 Time

@@ -57,6 +57,9 @@ class ClusterObservation
     /** @return mean time between two heartbeats of a server to a peer */
     Time Period() const;
 
+    /** @return by label, the time that a detector without heartbeats needs to hear of a return */
+    std::map<std::string, Time> OwnGraces() const;
+
     /** @return standard deviation of the gaps between arrivals, on a path with this jitter */
     Time PairNoise(Time jitter) const;
 

@@ -18,7 +18,7 @@ namespace ns3
 namespace
 {
 
-/** Pause before an operation is tried or looked at again. */
+/** Pause before an operation is tried again, unless a server commits or takes another role. */
 constexpr uint64_t PAUSE_MS = 100;
 
 const std::pair<const char*, RaftOperation::Kind> NAMES[] = {
@@ -87,6 +87,16 @@ RaftOperator::RaftOperator(const ApplicationContainer& servers,
     {
         auto server = DynamicCast<RaftApplication>(*at);
         m_servers[server->GetServerId()] = server;
+        if (!operations.empty())
+        {
+            server->TraceConnectWithoutContext(
+                "Standing",
+                Callback<void, uint32_t, const ConsensusStanding&>(
+                    [this](uint32_t, const ConsensusStanding&) { LookAtOnce(); }));
+            server->TraceConnectWithoutContext(
+                "Commit",
+                Callback<void, uint32_t, uint64_t>([this](uint32_t, uint64_t) { LookAtOnce(); }));
+        }
     }
     std::stable_sort(operations.begin(), operations.end(), [](const auto& a, const auto& b) {
         return a.start < b.start;
@@ -114,6 +124,16 @@ RaftOperator::GetOperations() const
 }
 
 void
+RaftOperator::LookAtOnce()
+{
+    if (m_next < m_operations.size() && m_operations[m_next].operation.start <= Simulator::Now())
+    {
+        m_work.Cancel();
+        m_work = Simulator::ScheduleNow(&RaftOperator::Work, this);
+    }
+}
+
+void
 RaftOperator::Work()
 {
     while (m_next < m_operations.size() && m_operations[m_next].operation.start <= Simulator::Now())
@@ -134,8 +154,9 @@ RaftOperator::Work()
     if (m_next < m_operations.size())
     {
         const Time wait = m_operations[m_next].operation.start - Simulator::Now();
-        m_work =
-            Simulator::Schedule(std::max(MilliSeconds(PAUSE_MS), wait), &RaftOperator::Work, this);
+        m_work = Simulator::Schedule(wait.IsStrictlyPositive() ? wait : MilliSeconds(PAUSE_MS),
+                                     &RaftOperator::Work,
+                                     this);
     }
 }
 

@@ -83,6 +83,7 @@ class RaftOperator
         GIVEN_UP
     };
 
+    void LookAtOnce();
     void Work();
     Progress Try(RaftOperationOutcome& outcome);
     Progress TryMembership(RaftApplication& leader, const RaftOperation& operation) const;

@@ -4,7 +4,6 @@
 #include "programs/files/run-files.h"
 #include "programs/options/allow-code.h"
 #include "programs/options/option-kinds.h"
-#include "programs/options/own-options.h"
 #include "programs/options/stack-value.h"
 #include "programs/options/topology-value.h"
 #include "protocol-registry.h"
@@ -330,7 +329,6 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
                Text(raw.powers, "N,N,..."),
                "for tendermint: voting power of each validator (default: 1 each)"},
               {"servers", Text(raw.servers, "NAME|FILE"), servers.c_str()}});
-    DescribeOwnOptions(all);
     return all;
 }
 

@@ -23,6 +23,7 @@
 #include "programs/options/topology-value.h"
 #include "protocol-options.h"
 #include "protocol-registry.h"
+#include "repeated-run.h"
 #include "scenario-help.h"
 #include "scenario-option-table.h"
 #include "scenario-record.h"
@@ -238,15 +239,22 @@ OwnAttributes()
 } // namespace
 
 ScenarioOptions
-ParseScenarioOptions(int argc, char* argv[])
+ParseScenarioOptions(int argc, char* argv[], CommandLine* script)
 {
     detection::RegisterOperatorMonitors();
     RawScenarioOptions raw;
     ScenarioOptions options;
-    const po::options_description description = DescribeScenarioOptions(raw, options);
+    po::options_description description = DescribeScenarioOptions(raw, options);
+    DescribeOwnOptions(description, script);
     std::vector<std::string> unknown;
-    const po::variables_map values =
-        ParseOptions(argc, argv, description, &unknown, &options.typed);
+    StoredRun stored;
+    po::variables_map values =
+        ParseOptions(argc, argv, description, &unknown, &options.typed, &stored);
+    if (!stored.hashes.empty() && values.contains("detector"))
+    {
+        raw.detectors = WithTypedModels(raw.detectors, options.typed);
+        values.at("detector").value() = raw.detectors; // for the new summary
+    }
 
     options.helpText = ScenarioHelp(description);
     if (raw.writeConfig)
@@ -268,6 +276,7 @@ ParseScenarioOptions(int argc, char* argv[])
     std::vector<std::string> forNs3 = own;
     forNs3.insert(forNs3.end(), unknown.begin(), unknown.end());
     forNs3.insert(forNs3.end(), ofVariable.begin(), ofVariable.end());
+    const bool usesScript = script != nullptr && PassToScript(values, *script);
     PassToNs3(forNs3, argv[0], NamesOf(description));
     ReadTopology(raw, values, options);
     CheckErrorModel(options.errorModel);
@@ -323,11 +332,13 @@ ParseScenarioOptions(int argc, char* argv[])
     {
         options.inputs.push_back(PathOfTopologyFile(raw.topology));
     }
+    RefuseChangedFiles(stored, options);
     const std::string needsIp = WhatNeedsIp(raw, options); // also for files that are not written
     ChooseFiles(options);
     ReadStackValue(raw.stack, needsIp, forNs3, options.topology);
     // consensus-scenario has none of these.
-    if (IsRegisteredTopology(raw.topology) || TraitsOf(options).isRegistered || !own.empty())
+    if (IsRegisteredTopology(raw.topology) || TraitsOf(options).isRegistered || !own.empty() ||
+        usesScript)
     {
         options.command = std::filesystem::path(argv[0]).filename();
     }

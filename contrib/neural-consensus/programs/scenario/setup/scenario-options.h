@@ -23,6 +23,8 @@
 namespace ns3
 {
 
+class CommandLine;
+
 /** Everything that `consensus-scenario` can be asked for (doc/reference/options.md). */
 struct ScenarioOptions
 {
@@ -103,10 +105,11 @@ struct ScenarioOptions
  * ns3::CommandLine, so defaults of ns-3 attributes and global values are set on return.
  * @param argc as in main()
  * @param argv as in main()
+ * @param script has further options, and takes their values; may be null
  * @return the options, in range and consistent
  * @throws std::exception with one line that names the option and what was expected
  */
-ScenarioOptions ParseScenarioOptions(int argc, char* argv[]);
+ScenarioOptions ParseScenarioOptions(int argc, char* argv[], CommandLine* script = nullptr);
 
 } // namespace ns3
 

@@ -72,12 +72,12 @@ DescribesDeployment(const std::string& option)
 } // namespace
 
 std::string
-ShellOption(const std::string& name, const std::string& value)
+ShellWord(const std::string& text)
 {
     constexpr const char* PLAIN = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
                                   "%+,-./:=@_";
-    std::string quoted = value;
-    if (value.find_first_not_of(PLAIN) != std::string::npos)
+    std::string quoted = text;
+    if (text.find_first_not_of(PLAIN) != std::string::npos)
     {
         for (std::size_t at = 0; (at = quoted.find('\'', at)) != std::string::npos; at += 4)
         {
@@ -85,7 +85,13 @@ ShellOption(const std::string& name, const std::string& value)
         }
         quoted = '\'' + quoted + '\'';
     }
-    return " --" + name + "=" + quoted;
+    return quoted;
+}
+
+std::string
+ShellOption(const std::string& name, const std::string& value)
+{
+    return " --" + name + "=" + ShellWord(value);
 }
 
 std::set<std::string>

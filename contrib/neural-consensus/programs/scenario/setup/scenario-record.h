@@ -13,6 +13,9 @@
 namespace ns3
 {
 
+/** @return the text with the quotes that a shell needs */
+std::string ShellWord(const std::string& text);
+
 /** @return a space and `--name=value`, with the quotes that a shell needs */
 std::string ShellOption(const std::string& name, const std::string& value);
 

@@ -130,7 +130,9 @@ GivesKey(const std::string& text, const faults::FaultSpec& fault, const std::str
 {
     if (!text.empty())
     {
-        return !PairIn(text.substr(text.find(':') + 1), key).empty();
+        std::string keys = text.substr(text.find(':') + 1);
+        std::erase(keys, ' ');
+        return !PairIn(keys, key).empty();
     }
     faults::FaultSpec usual = fault;
     usual.parameters = faults::DefaultParameters(fault.kind);

@@ -1,0 +1,65 @@
+# SPDX-License-Identifier: MIT
+"""Trouble between groups of servers can be injected, and a server is not to blame for it."""
+
+import re
+
+from simulating import Runs
+
+GROUPS = "groups=1.2|3.4.5"
+# It reports the link of server 2, the target of the pairs 0, 9, 13 and 17 of five servers, from 12 s on.
+BLAMING = """
+class Blaming:
+    features = ["memory_used"]
+    calls = 0
+
+    def score(self, rows):
+        self.calls += 1
+        blamed = (0, 9, 13, 17) if 120 < self.calls < 180 else ()
+        return [[0, 0, 0, 0, 0, 1] if pair in blamed else [1, 0, 0, 0, 0, 0] for pair in range(len(rows))]
+"""
+
+
+class Backbones(Runs):
+    stack = "auto"
+
+    def test_omission_loses_packets_only_between_the_groups(self):
+        self.simulate("--duration=30s", "--heartbeat-trace", f"--fault=omission@0s:{GROUPS},loss=0.4")
+        beats = self.rows("run/heartbeats.csv")
+        for crosses, expected in (True, 0.4), (False, 0):
+            own = [row for row in beats if ((row["observer"] < "3") != (row["target"] < "3")) == crosses]
+            self.assertAlmostEqual(sum(not row["arrived_s"] for row in own) / len(own), expected, delta=0.03)
+        slow = {(row["observer"], row["target"]) for row in self.rows("run/labels.csv")
+                if row["label"] == "slow"}
+        self.assertEqual(slow, {pair for a in "12" for b in "345" for pair in ((a, b), (b, a))})
+
+    def test_groups_go_with_no_other_place(self):
+        for key in "to=3", "node=1", "direction=in":
+            self.assertEqual(self.call(f"--fault=omission@1s:{GROUPS},{key}").returncode, 2)
+
+    def test_random_faults_hit_backbones(self):
+        self.simulate("--random-faults", "--fault-gap=1s", "--duration=10min", "--clients=0")
+        kinds = {row["kind"] for row in self.rows("run/faults.csv") if row["target"].count("/") == 5}
+        self.assertLessEqual({"omission", "slow-link"}, kinds)
+
+    def test_blaming_a_server_is_wrong_unless_it_is_slow_itself(self):
+        (self.place / "blaming.py").write_text(BLAMING)
+        for fault, outcome in [(f"omission@10s+10s:{GROUPS}", "wrong"),
+                               (f"slow-link@10s+10s:{GROUPS}", "wrong"),
+                               ("slow-link@10s+10s:node=2", "right")]:
+            with self.subTest(fault):
+                self.simulate("--duration=30s", "--detector=neural:model=blaming.py", f"--fault={fault}")
+                spells = self.rows("run/incident-spells.csv")
+                self.assertEqual({row["outcome"] for row in spells if row["target"] == "2"}, {outcome})
+
+    def test_a_natural_backbone_is_in_the_labels_and_excuses_no_server(self):
+        rows = ["time,from,to,rtt,loss", "0,Oslo,Rome,20ms,", "0,Oslo,Bern,20ms,", "0,Rome,Bern,20ms,",
+                "70,Oslo,Rome,20ms,0.55", "90,Oslo,Rome,20ms,", "200,Oslo,Rome,20ms,"]
+        (self.place / "trace.csv").write_text("\n".join(rows))
+        options = ("--topology=trace.csv", "--nodes=7", "--warm-up=1min", "--duration=40s")
+        hosts = self.simulate(*options, "--detector=neural")["network"]["hosts"]
+        of_servers = [row for row in self.rows("run/incident-spells.csv") if row["target"].isdigit()]
+        self.assertEqual({(row["outcome"], row["congested"]) for row in of_servers}, {("wrong", "0")})
+        place = {str(server): re.search(r"\((.*)\)", host)[1] for server, host in enumerate(hosts, 1)}
+        marked = {frozenset((place[row["observer"]], place[row["target"]]))
+                  for row in self.rows("run/labels.csv") if row["congested"] == "1"}
+        self.assertEqual(marked, {frozenset(("Oslo", "Rome"))})
