@@ -21,9 +21,9 @@ namespace
 ConsensusTopology
 BuildRacks(const TopologyOptions& options, uint32_t racks, Time trunkDelay)
 {
-    if (racks == 0)
+    if (racks < 1 || racks > 16 || trunkDelay.IsStrictlyNegative())
     {
-        throw std::invalid_argument("option --racks: expected at least 1");
+        throw std::invalid_argument("expected 1 to 16 --racks, and a --trunk-delay of 0s or more");
     }
     const NodeContainer servers(options.servers);
     const NodeContainer clients(options.clients);

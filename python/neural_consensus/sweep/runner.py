@@ -3,6 +3,7 @@
 
 import argparse
 import fcntl
+import json
 import os
 import re
 import shlex
@@ -21,7 +22,7 @@ from neural_consensus.sweep.job_array import JobArray
 from neural_consensus.sweep.job_options import JOBS_ON_SLURM
 from neural_consensus.sweep.outlook import Outlook, simulated_s
 from neural_consensus.sweep.resources import resources_in
-from neural_consensus.sweep.trials import ALLOW_UNUSED
+from neural_consensus.sweep.trials import ALLOW_UNUSED, CAUSE
 
 HERE = Path(__file__).parent
 MOST_WARNINGS = 10  # of a run
@@ -51,11 +52,14 @@ def has_other_results(folder: Path) -> bool:
 
 
 def warnings_of(place: Path) -> list[str]:
-    """What a complete run has printed. A model's own output may be long, so only the first lines count."""
+    """What a complete run has printed beside its notes. A model's own output may be long, so only the first
+    lines count."""
     path = place / "warnings.txt"
     lines = path.read_text(errors="replace").splitlines() if path.exists() else []
     warnings = [line.strip().removeprefix("consensus-scenario: ") for line in lines if line.strip()]
-    return list(dict.fromkeys(warnings))[:MOST_WARNINGS]
+    summary = json.loads((place / "summary.json").read_bytes()) if warnings and is_complete(place) else {}
+    noted = tuple(note.lower().removeprefix("in the network's file, ") for note in summary.get("notes", []))
+    return [line for line in dict.fromkeys(warnings) if not line.lower().endswith(noted)][:MOST_WARNINGS]
 
 
 def is_complete(place: Path) -> bool:
@@ -94,7 +98,7 @@ def report(failed: list[Job], of: int, folder: Path, causes: Mapping[Path, str])
     silent: Counter[str] = Counter()  # these never began, or were stopped from outside
     for job in failed:
         errors, cause = job.place / "errors.txt", causes.get(job.place, "")
-        if (said := last_line(errors)) and not (cause and last_line(errors, KILLED)):
+        if (said := last_line(errors, CAUSE)) and not (cause and last_line(errors, KILLED)):
             print(f"  {job.name}: {said}", file=sys.stderr)
         else:
             silent[cause] += 1

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Sequence
 
 # The runs of a sweep or a comparison share options, of which some runs may have no use.
 ALLOW_UNUSED = "--allow-unused"
+CAUSE = r"^(?!terminate called without).*\S"  # of a failed run; ns-3 aborts with that line after its own
 NO_EFFECT = " has no effect: "
 TOO_LATE = "after the end of the run"
 LATE_START = re.compile(rf"at (\S+) s, {TOO_LATE}")
@@ -47,6 +48,7 @@ class Trials:
         status, lines = self._result_of(options)
         if not status:
             return ""
+        lines = [line for line in lines if re.search(CAUSE, line)]
         return lines[-1] if lines else f"{self.program} ended with status {status}"
 
     def unused_in_all(self, asked: Sequence[str], runs: Iterable[Sequence[str]],

@@ -253,9 +253,12 @@ class OwnTopology(Tools):
         self.assertGreater(slow["clients"]["latency_s"]["p50"], 0.04)
         self.simulate("--config=run/summary.json", out="again")
         self.assertEqual(self.files_of("again"), self.files_of("run"))
+        self.assertEqual(self.simulate("--duration=5s", "--racks=3", "--trunk-delay=20 ms")["clients"],
+                         slow["clients"])
 
     def test_a_wrong_value_and_an_option_that_it_does_not_apply_are_refused(self):
-        for option in ("--racks=0", "--racks=many", "--trunk-delay=soon", "--link-delay=300ms",
+        for option in ("--racks=0", "--racks=-1", "--racks=many", "--trunk-delay=-5ms", "--trunk-delay=soon",
+                       "--link-delay=300ms",
                        "--distance=9",
                        "--tcp-flows=1", "--random-network"):
             with self.subTest(option):

@@ -51,6 +51,19 @@ class Backbones(Runs):
                 spells = self.rows("run/incident-spells.csv")
                 self.assertEqual({row["outcome"] for row in spells if row["target"] == "2"}, {outcome})
 
+    def test_a_later_or_another_fault_of_the_server_is_no_excuse(self):
+        for fault in "slow-link@20s+5s:node=1", "slow-disk@5s+15s:node=1":
+            self.simulate("--detector=neural", "--warm-up=1min", "--duration=30s", f"--fault={fault}",
+                          f"--fault=omission@5s+15s:{GROUPS}")
+            early = [row for row in self.rows("run/incident-spells.csv")
+                     if row["diagnosis"].startswith("1 slow: link") and float(row["start_s"]) < 72]
+            self.assertEqual({row["outcome"] for row in early}, {"wrong"}, fault)
+
+    def test_a_faint_fault_of_a_backbone_counts_as_faint(self):
+        summary = self.simulate("--detector=neural", "--duration=30s",
+                                f"--fault=omission@5s+15s:{GROUPS},loss=0.005")
+        self.assertEqual(summary["detectors"]["neural"]["diagnosis"]["too_faint"], 1)
+
     def test_a_natural_backbone_is_in_the_labels_and_excuses_no_server(self):
         rows = ["time,from,to,rtt,loss", "0,Oslo,Rome,20ms,", "0,Oslo,Bern,20ms,", "0,Rome,Bern,20ms,",
                 "70,Oslo,Rome,20ms,0.55", "90,Oslo,Rome,20ms,", "200,Oslo,Rome,20ms,"]

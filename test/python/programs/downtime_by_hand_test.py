@@ -19,6 +19,7 @@ CHOICES = [
     ["", "--fault-weights=disk-stall:10,pause:5"],
 ]
 OF_RAFT = ["", "--ns3::RaftApplication::LeaderWritesFirst=true", "--election-timeout=600ms"]
+OF_TENDERMINT = ["", "--commit-delay=200ms", "--commit-delay=4s"]
 DURATION, TIMEOUT = 60, 5
 
 
@@ -79,13 +80,15 @@ class ByHand(Runs):
         return {tick for tick in ticks if is_in(tick * TICK, failovers)
                 or not any(can_commit(tick, server) for server in servers)}
 
-    def stalls(self, ticks, outages, limit):
+    def stalls(self, ticks, outages, clients):
         """The ticks of stalls, and those of waits that are too near the limit for ticks to decide."""
         writes = self.writes()
         answers = [0, *sorted(end for _, end, is_answered in writes if is_answered), DURATION + 1]
         waits = [(call, end) for call, end, _ in writes]
         stalls, doubtful = set(), set()
-        for gap in (gap for gap in itertools.pairwise(answers) if gap[1] - gap[0] > limit):
+        for gap in (gap for gap in itertools.pairwise(answers) if gap[1] - gap[0] > clients["stall_limit_s"]):
+            has_outage = any(gap[0] - clients["search_limit_s"] < tick * TICK < gap[1] for tick in outages)
+            limit = clients["search_limit_s" if has_outage else "stall_limit_s"]
             waited = {tick for tick in ticks - outages if is_in(tick * TICK, [gap])
                       and is_in(tick * TICK, waits)}
             if abs(len(waited) * TICK - limit) < 3 * TICK:
@@ -97,7 +100,7 @@ class ByHand(Runs):
     def check(self, protocol, seed):
         """Returns the seconds of outages and of stalls."""
         draw = random.Random(f"{protocol} {seed}")
-        chosen = map(draw.choice, CHOICES + [OF_RAFT] * (protocol == "raft"))
+        chosen = map(draw.choice, [*CHOICES, OF_RAFT if protocol == "raft" else OF_TENDERMINT])
         options = [f"--protocol={protocol}", f"--seed={seed}", f"--duration={DURATION}s", "--random-faults",
                    "--fault-gap=4s", "--allow-unused", *" ".join(chosen).split()]
         summary = self.simulate(*options)
@@ -107,7 +110,7 @@ class ByHand(Runs):
                  if tick * TICK >= cluster["downtime_from_s"]}
         outages = (self.pauses_of_chain(ticks, cluster) if protocol == "tendermint"
                    else self.without_leader(ticks, summary, OF_RAFT[1] in options))
-        stalls, doubtful = self.stalls(ticks, outages, summary["clients"]["stall_limit_s"])
+        stalls, doubtful = self.stalls(ticks, outages, summary["clients"])
         down = {tick for tick in ticks if is_in(tick * TICK, told)}
         self.assertEqual(sorted((down ^ (outages | stalls)) - doubtful), [], " ".join(options))
         return len(outages) * TICK, len(stalls) * TICK

@@ -44,6 +44,12 @@ class Downtime(Runs):
                     summary = self.simulate(f"--protocol={protocol}", "--duration=20s", more)
                     self.assertEqual(summary[protocol]["downtime_s"], 0)
 
+    def test_a_healthy_chain_has_none_however_slow_its_blocks(self):
+        for option in ("--preset=ethereum", "--preset=cosmos-hub", "--commit-delay=3s", "--commit-delay=10s"):
+            with self.subTest(option):
+                summary = self.simulate("--protocol=tendermint", "--nodes=4", "--duration=40s", option)
+                self.assertEqual(summary["tendermint"]["downtime_s"], 0)
+
     def test_a_failover_keeps_its_length_whatever_the_retries(self):
         for retry in ("0s", "50ms", "1s", "3s", "10s"):
             for more in (["--topology=wan"], [f"{CLIENT}ClosedLoop=true", f"{CLIENT}ThinkTime=50ms"],
@@ -65,11 +71,12 @@ class Downtime(Runs):
                 self.assertAlmostEqual(min(lengths), max(lengths), delta=0.1)  # a heartbeat of Raft
 
     def test_answered_reads_hide_no_stall_of_the_writes(self):
-        raft = self.simulate("--ns3::RaftApplication::LeaderWritesFirst=true",
-                             "--ns3::NodeDisk::MedianLatency=2ms",
-                             "--fault=slow-disk@10s:node=leader,factor=10000")["raft"]
-        self.assertAlmostEqual(raft["downtime_s"], 50, delta=0.5)
-        self.assertEqual({row["kind"] for row in self.rows("run/downtime.csv")}, {"stall"})
+        for patience in ([], [f"{CLIENT}RetryTimeout=0s", f"{CLIENT}Timeout=30s"]):
+            raft = self.simulate("--ns3::RaftApplication::LeaderWritesFirst=true", *patience,
+                                 "--ns3::NodeDisk::MedianLatency=2ms",
+                                 "--fault=slow-disk@10s:node=leader,factor=10000")["raft"]
+            self.assertAlmostEqual(raft["downtime_s"], 50, delta=0.5)
+            self.assertEqual({row["kind"] for row in self.rows("run/downtime.csv")}, {"stall"})
 
     def test_a_run_that_ends_before_a_failover_has_no_failover_time(self):
         (crash,) = self.simulate("--duration=5.5s", CRASH)["faults"]

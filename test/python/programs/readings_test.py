@@ -6,7 +6,7 @@ import itertools
 from simulating import Runs
 
 PAIRS = list(itertools.permutations((1, 2, 3), 2))
-HEADER = "observer,target,seq,sent_s,arrived_s"
+HEADER = "observer,target,seq,sent_s,arrived_s,kind"
 
 
 class Readings(Runs):
@@ -22,12 +22,12 @@ class Readings(Runs):
                              *options)
 
     def test_the_drift_of_clocks_is_no_latency(self):
-        for offset in 0, 1.7e9:
+        for offset, kind in (0, ""), (1.7e9, ""), (0, "one-way"):
             def clock(host, time):
                 return f"{(host - 1) * offset / 2 + time * (1 + 50e-6 * (host - 2)):.6f}"
 
             summary = self.replay(f"{observer},{target},{i},{clock(target, i)},"
-                                  f"{clock(observer, i + 0.001 + 0.0002 * (i * 7 % 5))}"
+                                  f"{clock(observer, i + 0.001 + 0.0002 * (i * 7 % 5))},{kind}"
                                   for i in range(2000) for observer, target in PAIRS)
             self.assertAlmostEqual(summary["network"]["path_latency_s"], 0.0018, delta=0.0002)
             self.assertIn("drift apart by up to 100 ppm", summary["notes"][0])
@@ -82,5 +82,7 @@ class Readings(Runs):
             return [(self.place / "run" / name).read_text() for name in ("faults.csv", "history.ndjson")]
 
         self.assertEqual(files("slow-link @ 3 s + 1 s : node = 1, delay=20 ms", "duration = 5 s",
-                               "link-rate = 1 Mbps"),
-                         files("slow-link@3s+1s:node=1,delay=20ms", "duration = 5s", "link-rate = 1Mbps"))
+                               "link-rate = 1 Mbps",
+                               "election-timeout = 300 ms .. 500 ms"),
+                         files("slow-link@3s+1s:node=1,delay=20ms", "duration = 5s", "link-rate = 1Mbps",
+                               "election-timeout = 300ms..500ms"))

@@ -37,7 +37,7 @@ class RepeatedRuns(Runs):
                 self.assert_repeats(self.files(*CRASH, *options.split()))
 
     def refusal_of_repeat(self):
-        run = self.call("--config=run/summary.json")
+        run = self.call("--config=run/summary.json", "--out=input.txt-own.ncm")
         self.assertEqual((run.returncode, run.stderr.count("\n")), (2, 1), run.stderr)
         return run.stderr
 
@@ -64,6 +64,13 @@ class RepeatedRuns(Runs):
         self.assertEqual(option, "--detector=neural:hold=2s,model=")
         self.assertTrue(self.files("--config=run/summary.json", f"{option}earlier.ncm") == first)
         self.assertTrue(self.files("--config=run/summary.json") == first, "and so does the new summary")
+
+    def test_a_changed_model_that_acts_is_named_in_its_own_option(self):
+        shutil.copy(ROOT / "models/core.ncm", self.place / "own.ncm")
+        self.simulate("--duration=1s", "--act-on=neural:model=own.ncm")
+        shutil.copy(ROOT / "models/witness.ncm", self.place / "own.ncm")
+        self.assertIn("give --act-on again", self.refusal_of_repeat())
+        self.simulate("--config=run/summary.json", "--act-on=neural:model=own.ncm")
 
     def test_the_refusal_says_where_an_earlier_pretrained_model_is(self):
         summary = self.simulate("--duration=1s", "--detector=neural")

@@ -328,7 +328,7 @@ Recording::FindDrifts(std::vector<Tally>& tallies)
     for (std::size_t i = 0; i < m_pairs.size(); ++i)
     {
         const Pair& pair = m_pairs[i];
-        if (pair.kind != Kind::UNSTATED) // one clock has taken both times
+        if (pair.kind == Kind::ROUND_TRIP) // one clock has taken both times
         {
             continue;
         }

@@ -325,7 +325,8 @@ ClusterTruth::IsSharedByAll(const TrueFact& fact) const
     {
         const Nanos shared =
             When({TroubleOf(incident.cause), server}).Within(incident.span).Length();
-        if (incident.cause == FailureCause::NONE || 2 * shared < incident.span.Length())
+        if (incident.cause == FailureCause::NONE || incident.server == 0 ||
+            2 * shared < incident.span.Length())
         {
             return false;
         }

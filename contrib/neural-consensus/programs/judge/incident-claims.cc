@@ -171,7 +171,10 @@ IncidentClaims::AddSlowServer(uint32_t server, FailureCause cause)
     }
     AddClaim(anyOf);
     if (const uint32_t neighbour =
-            NeighbourWithSameSlowPaths(server, {m_span.start - REPORT_LAG, m_span.end}, m_truth))
+            NeighbourWithSameSlowPaths(server,
+                                       cause,
+                                       {m_span.start - REPORT_LAG, m_span.end},
+                                       m_truth))
     {
         m_wrongWords = "the same paths were slow for server " + std::to_string(neighbour);
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "shared-paths.h"
 
+#include "incident-claims.h"
+
 #include <algorithm>
 
 namespace ns3::judge
@@ -19,18 +21,35 @@ WhenLinkWasSlow(uint32_t a, uint32_t b, TimeSpan span, const ClusterTruth& truth
     return slow;
 }
 
+/** @return when faults of the server itself excuse an incident with this cause */
+TimeSet
+WhenItselfSlow(uint32_t server,
+               neural::FailureCause cause,
+               TimeSpan span,
+               const ClusterTruth& truth)
+{
+    TimeSet own;
+    for (const TrueFact* fact : truth.FactsIn(span.Widened(END_TOLERANCE)))
+    {
+        const neural::Incident& fault = fact->incident;
+        if (fault.server == server && neural::HasCause(fault.failureClass) &&
+            (cause == fault.cause || cause == neural::FailureCause::NONE))
+        {
+            own.Add(fault.span);
+        }
+    }
+    return own.Widened(EXPLAINS_WITHIN, END_TOLERANCE);
+}
+
 } // namespace
 
 uint32_t
-NeighbourWithSameSlowPaths(uint32_t server, TimeSpan span, const ClusterTruth& truth)
+NeighbourWithSameSlowPaths(uint32_t server,
+                           neural::FailureCause cause,
+                           TimeSpan span,
+                           const ClusterTruth& truth)
 {
-    const auto slowsServer = [server](const TrueFact* fact) {
-        return fact->incident.server == server && neural::HasCause(fact->incident.failureClass);
-    };
-    if (std::ranges::any_of(truth.FactsIn(span), slowsServer))
-    {
-        return 0;
-    }
+    const TimeSet own = WhenItselfSlow(server, cause, span, truth);
     std::map<uint32_t, TimeSet> slow; // by peer
     Nanos all{};
     Nanos longest{};
@@ -38,10 +57,14 @@ NeighbourWithSameSlowPaths(uint32_t server, TimeSpan span, const ClusterTruth& t
     {
         if (truth.IsWatched({server, peer}) || truth.IsWatched({peer, server}))
         {
-            const Nanos length = (slow[peer] = WhenLinkWasSlow(server, peer, span, truth)).Length();
-            all += length;
-            longest = std::max(longest, length);
+            slow[peer] = WhenLinkWasSlow(server, peer, span, truth).Without(own);
+            all += slow[peer].Length();
+            longest = std::max(longest, slow[peer].Length());
         }
+    }
+    if (2 * all < 3 * longest) // a single slow path may be the peer's own
+    {
+        return 0;
     }
     for (const auto& [neighbour, between] : slow)
     {

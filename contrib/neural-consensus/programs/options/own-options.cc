@@ -108,7 +108,7 @@ PassToScript(const po::variables_map& values, CommandLine& script)
     {
         if (const auto& text = values[option.name].as<std::string>(); text != option.byDefault)
         {
-            SetOptionOfScript(script, option.name, text);
+            SetOptionOfScript(script, option, text);
             hasAny = true;
         }
     }

@@ -73,9 +73,17 @@ OptionsOfScript(const CommandLine& script)
 }
 
 void
-SetOptionOfScript(CommandLine& script, const std::string& name, const std::string& value)
+SetOptionOfScript(CommandLine& script, const OwnOption& option, const std::string& value)
 {
-    const std::vector<std::string> arguments{"script", "--" + name + "=" + value};
+    // ns-3 would read "20 ms" up to the blank, and so as 20 s.
+    const std::regex quantity(R"(([-+]?[\d.]+(?:e[-+]?\d+)?) ?([A-Za-z/]+))");
+    std::smatch parts;
+    const bool isQuantity =
+        std::regex_match(option.byDefault, quantity) && std::regex_match(value, parts, quantity);
+    const std::string& name = option.name;
+    const std::vector<std::string> arguments{
+        "script",
+        "--" + name + "=" + (isQuantity ? parts.str(1) + parts.str(2) : value)};
     if (!TakesArguments(script, arguments))
     {
         throw std::invalid_argument("option --" + name + ": the program cannot read '" + value +

@@ -30,7 +30,7 @@ std::vector<OwnOption> OptionsOfScript(const CommandLine& script);
  * Gives the script's variable a value.
  * @throws std::invalid_argument in one line if the script does not take it
  */
-void SetOptionOfScript(CommandLine& script, const std::string& name, const std::string& value);
+void SetOptionOfScript(CommandLine& script, const OwnOption& option, const std::string& value);
 
 } // namespace ns3
 

@@ -130,7 +130,10 @@ StallsOfWrites(const RunRecord& record,
     for (const TimeSpan gap : gaps)
     {
         const TimeSet waited = waits.Within(gap).Without(outages);
-        if (waited.Length() > ToNanos(setting.stallLimit))
+        const bool maySearch =
+            outages.Overlaps({gap.start - ToNanos(setting.searchLimit), gap.end});
+        const Time limit = maySearch ? setting.searchLimit : setting.stallLimit;
+        if (waited.Length() > ToNanos(limit))
         {
             stalls.Add(waited);
         }

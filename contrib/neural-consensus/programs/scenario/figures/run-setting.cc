@@ -88,11 +88,13 @@ SettingOf(const ScenarioOptions& options,
     }
     setting.clientTimeout = TimeOf(cluster.Clients(), "Timeout");
     setting.retryTimeout = TimeOf(cluster.Clients(), "RetryTimeout");
-    // A lost request, or the search for a new leader, costs a client one try.
+    // A client's first write waits for its session, too. Each dead server that it tries costs it
+    // a whole try.
     const Time oneTry = Min(setting.retryTimeout.value_or(setting.clientTimeout.value_or(Time(0))),
                             setting.clientTimeout.value_or(Time::Max()));
-    setting.stallLimit = setting.healthyWait + 2 * Max(oneTry, Seconds(1));
     setting.blockLimit = setting.healthyWait + Seconds(1);
+    setting.stallLimit = 2 * setting.blockLimit;
+    setting.searchLimit = Max(setting.stallLimit, 2 * (setting.healthyWait + oneTry));
     const ApplicationContainer& clients = cluster.Clients();
     if (std::all_of(clients.Begin(), clients.End(), [](Ptr<Application> client) {
             return IsOn(ApplicationContainer(client), "ClosedLoop");

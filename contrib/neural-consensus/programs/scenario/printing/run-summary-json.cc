@@ -152,6 +152,7 @@ DescribeClients(const ClientFigures& clients, const RunSpan& span, const RunSett
         {"lost_s_per_hour", clients.lostShare ? Json(3600 * *clients.lostShare) : Json(nullptr)},
         {"latency_limit_s", SecondsOf(std::optional(setting.latencyLimit))},
         {"stall_limit_s", SecondsOf(std::optional(setting.stallLimit))},
+        {"search_limit_s", SecondsOf(std::optional(setting.searchLimit))},
         {"latency_s",
          {{"p50", SecondsOf(latencies.Percentile(0.5))},
           {"p90", SecondsOf(latencies.Percentile(0.9))},

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "election-timeout-option.h"
 
+#include "model/codec/text-table.h"
 #include "programs/options/option-values.h"
 
 #include "ns3/config.h"
@@ -14,10 +15,11 @@ void
 ReadElectionTimeout(const std::string& text, const std::string& serverType)
 {
     const std::size_t dots = text.find("..");
-    const Time least = ReadTimeValue("election-timeout", text.substr(0, dots));
-    const Time most = dots == std::string::npos
-                          ? 2 * least
-                          : ReadTimeValue("election-timeout", text.substr(dots + 2));
+    const auto read = [](std::string_view part) {
+        return ReadTimeValue("election-timeout", std::string(codec::Trimmed(part)));
+    };
+    const Time least = read(text.substr(0, dots));
+    const Time most = dots == std::string::npos ? 2 * least : read(text.substr(dots + 2));
     if (!least.IsStrictlyPositive() || most < least)
     {
         RefuseValue("election-timeout", text, "a time above 0, or a range such as 300ms..600ms");

@@ -20,12 +20,15 @@ namespace
 bool
 HasChanged(const std::string& name, const StoredRun& stored, const TypedOptions& typed)
 {
-    const auto namesIt = [&name](const std::string& value) { return value.contains(name); };
+    const auto namesIt = [&name](const std::string& value) {
+        return value == name || value.ends_with(':' + name) ||
+               (value + ',').contains('=' + name + ',');
+    };
     const auto hash = stored.hashes.find(name);
     bool isTyped = false;
     for (const auto& [option, values] : typed)
     {
-        isTyped = isTyped || (option != "config" && std::ranges::any_of(values, namesIt));
+        isTyped = isTyped || (option != "out" && std::ranges::any_of(values, namesIt));
     }
     return hash != stored.hashes.end() && !isTyped && hash->second != Sha256Of(name);
 }
@@ -91,6 +94,12 @@ RefuseChangedFiles(const StoredRun& stored, const ScenarioOptions& options)
             if (!HasChanged(name, stored, options.typed))
             {
                 continue;
+            }
+            if (options.actOn && options.actOn->detector == detector.text &&
+                detector.text.contains(name))
+            {
+                throw std::runtime_error(name + " has changed since the stored run: give --act-on "
+                                                "again, with the earlier file or with this one");
             }
             const std::string option = OptionUpToValue(detector, key);
             const bool isPretrained = name != file && !stored.commit.empty();
