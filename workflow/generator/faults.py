@@ -56,7 +56,8 @@ KINDS = {
     "byzantine-vote-withholding": Kind(0.5, LIE),
 }
 KEYS_LEFT_OUT = {"exact": "starts are random already", "seed": "the run's seed decides",
-                 "groups": "they stand for cuts, so slow links do without them"}
+                 "groups": "they stand for cuts, so slow links do without them",
+                 "cut": "lossy paths are drawn by to= and direction="}
 
 
 def places_of(server: int, servers: int, draws: random.Random) -> dict[str, str]:

@@ -207,7 +207,8 @@ TEST_F(TrainingRefuses, DataThatIsMissingOrMalformedNamingFileAndLine)
     }
     std::filesystem::remove(m_folder / "cell/2/labels.csv");
     ExpectRefused(TrainingOf(m_folder / "cell") + "--out=" + m_out + "/a.ncm", "2/labels.csv");
-    ExpectRefused("adapt-detector --model=" + Model() + " --data=" + m_folder / "cell/2" +
+    std::filesystem::remove(m_folder / "header/2/labels.csv");
+    ExpectRefused("adapt-detector --model=" + Model() + " --data=" + m_folder / "header/2" +
                       " --out=" + m_out + "/a.ncm",
                   "give --known=healthy");
     // One run leaves none to validate on.

@@ -20,7 +20,7 @@ ROOT = Path(__file__).parents[3]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
 # scripts/test-matrix.sh and the tests install.* follow the page on installing.
 PAGES = [page for folder in ("guide", "how-to") for page in sorted(ROOT.glob(f"doc/{folder}/*.md"))
-         if page.name != "install.md"]
+         if page.name not in ("install.md", "your-network.md")]
 PAGES += [ROOT / "doc/reference/diagnosis.md"]
 HAS_LIBTORCH = (PROGRAMS.parent / "lib/libneural-consensus-torch.so").exists()
 COMMAND = re.compile(r"(?:NS_LOG=\S+ )?(?:build/bin|scripts)/|(?:/usr/bin/)?python3 |"

@@ -35,11 +35,11 @@ class ByHand(Runs):
     stack = "auto"
 
     def writes(self):
-        """The call, the end and whether there was an answer."""
+        """The call, the end, whether there was an answer, and the client."""
         history = self.place / "run/history.ndjson"
         lines = map(json.loads, history.read_text().splitlines() if history.exists() else [])
-        return [(each["call"], each["ret"] if each["ret"] >= 0 else each["call"] + TIMEOUT, each["ret"] >= 0)
-                for each in lines if each["op"] == "put"]
+        return [(each["call"], each["ret"] if each["ret"] >= 0 else each["call"] + TIMEOUT, each["ret"] >= 0,
+                 each["client"]) for each in lines if each["op"] == "put"]
 
     def pauses_of_chain(self, ticks, chain):
         start = chain["downtime_from_s"]
@@ -83,12 +83,20 @@ class ByHand(Runs):
     def stalls(self, ticks, outages, clients):
         """The ticks of stalls, and those of waits that are too near the limit for ticks to decide."""
         writes = self.writes()
-        answers = [0, *sorted(end for _, end, is_answered in writes if is_answered), DURATION + 1]
-        waits = [(call, end) for call, end, _ in writes]
+        answers = [0, *sorted(end for _, end, is_answered, _ in writes if is_answered), DURATION + 1]
+        waits = [(call, end) for call, end, _, _ in writes]
+        starts = sorted(tick * TICK for tick in outages if tick - 1 not in outages)
+
+        def is_search(call, end, client):
+            begun = [start for start in starts if start < end]
+            return begun and not any(is_answered and other == client and begun[-1] < answer <= call
+                                     for _, answer, is_answered, other in writes)
+
         stalls, doubtful = set(), set()
         for gap in (gap for gap in itertools.pairwise(answers) if gap[1] - gap[0] > clients["stall_limit_s"]):
-            has_outage = any(gap[0] - clients["search_limit_s"] < tick * TICK < gap[1] for tick in outages)
-            limit = clients["search_limit_s" if has_outage else "stall_limit_s"]
+            has_search = any(call < gap[1] and gap[0] < end and is_search(call, end, client)
+                             for call, end, _, client in writes)
+            limit = clients["search_limit_s" if has_search else "stall_limit_s"]
             waited = {tick for tick in ticks - outages if is_in(tick * TICK, [gap])
                       and is_in(tick * TICK, waits)}
             if abs(len(waited) * TICK - limit) < 3 * TICK:

@@ -78,6 +78,12 @@ class Downtime(Runs):
             self.assertAlmostEqual(raft["downtime_s"], 50, delta=0.5)
             self.assertEqual({row["kind"] for row in self.rows("run/downtime.csv")}, {"stall"})
 
+    def test_an_earlier_failover_hides_no_stall_from_patient_clients(self):
+        self.simulate("--ns3::RaftApplication::LeaderWritesFirst=true", f"{CLIENT}RetryTimeout=10s",
+                      "--ns3::NodeDisk::MedianLatency=2ms", "--fault=pause@5s+0.5s:node=leader",
+                      "--fault=slow-disk@10s+5s:node=leader,factor=10000")
+        self.assertEqual([row["kind"] for row in self.rows("run/downtime.csv")], ["outage", "stall"])
+
     def test_a_run_that_ends_before_a_failover_has_no_failover_time(self):
         (crash,) = self.simulate("--duration=5.5s", CRASH)["faults"]
         self.assertEqual([crash[key] for key in ("failover_s", "detection_s", "election_s", "failover_done")],

@@ -17,7 +17,7 @@ using faults::Nanos;
 using judge::TimeSet;
 using judge::TimeSpan;
 
-/** Calls a function with the wait of each write and whether it was answered, by their ends. */
+/** Calls a function with the wait of each write and the write, by their ends. */
 template <typename Visit>
 void
 ForEachWrite(const RunRecord& record, const Visit& visit)
@@ -25,7 +25,7 @@ ForEachWrite(const RunRecord& record, const Visit& visit)
     record.requests.ForEach([&visit](const RequestRecord& request) {
         if (request.isWrite)
         {
-            visit(TimeSpan{request.call, request.call + request.waited}, request.isAnswered);
+            visit(TimeSpan{request.call, request.call + request.waited}, request);
         }
     });
 }
@@ -83,13 +83,13 @@ UntilWritesSucceed(const RunRecord& record, const TimeSet& leaderless)
     const std::vector<TimeSpan>& spans = leaderless.Spans();
     std::vector<Nanos> firstCalls(spans.size(), Nanos::max());
     std::vector<Nanos> firstAnswers(spans.size(), Nanos::max());
-    ForEachWrite(record, [&](TimeSpan wait, bool isAnswered) {
+    ForEachWrite(record, [&](TimeSpan wait, const RequestRecord& write) {
         const auto span = std::ranges::upper_bound(spans, wait.start, {}, &TimeSpan::end);
         if (span != spans.end() && span->start <= wait.start)
         {
             const auto place = span - spans.begin();
             firstCalls[place] = std::min(firstCalls[place], wait.start);
-            if (isAnswered && wait.end < span->end)
+            if (write.isAnswered && wait.end < span->end)
             {
                 firstAnswers[place] = std::min(firstAnswers[place], wait.end);
             }
@@ -104,6 +104,13 @@ UntilWritesSucceed(const RunRecord& record, const TimeSet& leaderless)
     return outages;
 }
 
+std::size_t
+BegunBefore(Nanos time, const TimeSet& outages)
+{
+    const std::vector<TimeSpan>& spans = outages.Spans();
+    return std::ranges::lower_bound(spans, time, {}, &TimeSpan::start) - spans.begin();
+}
+
 TimeSet
 StallsOfWrites(const RunRecord& record,
                const RunSetting& setting,
@@ -111,28 +118,35 @@ StallsOfWrites(const RunRecord& record,
                TimeSpan run)
 {
     LongGaps answers(run, setting.stallLimit);
-    ForEachWrite(record, [&answers](TimeSpan wait, bool isAnswered) {
-        if (isAnswered)
+    std::map<uint32_t, std::vector<Nanos>> returns; // by client: its first answer after each outage
+    ForEachWrite(record, [&](TimeSpan wait, const RequestRecord& write) {
+        if (write.isAnswered)
         {
             answers.Add(wait.end);
+            returns[write.client].resize(BegunBefore(wait.end, outages), wait.end);
         }
     });
     const std::vector<TimeSpan>& gaps = answers.Finish();
     TimeSet waits; // only those in a gap, so that a long run needs little memory
-    ForEachWrite(record, [&](TimeSpan wait, bool) {
+    TimeSet searches;
+    ForEachWrite(record, [&](TimeSpan wait, const RequestRecord& write) {
         const auto gap = std::ranges::upper_bound(gaps, wait.start, {}, &TimeSpan::end);
         if (gap != gaps.end() && gap->Overlaps(wait))
         {
             waits.Add(wait);
+            const std::size_t begun = BegunBefore(wait.end, outages);
+            const std::vector<Nanos>& returned = returns[write.client];
+            if (begun > returned.size() || (begun > 0 && wait.start < returned[begun - 1]))
+            {
+                searches.Add(wait);
+            }
         }
     });
     TimeSet stalls;
     for (const TimeSpan gap : gaps)
     {
         const TimeSet waited = waits.Within(gap).Without(outages);
-        const bool maySearch =
-            outages.Overlaps({gap.start - ToNanos(setting.searchLimit), gap.end});
-        const Time limit = maySearch ? setting.searchLimit : setting.stallLimit;
+        const Time limit = searches.Overlaps(gap) ? setting.searchLimit : setting.stallLimit;
         if (waited.Length() > ToNanos(limit))
         {
             stalls.Add(waited);

@@ -43,17 +43,16 @@ struct RunSetting
     std::optional<Time> clientTimeout;      //!< after which simulated clients give a request up
     Time healthyWait;                       //!< that a request may need without any fault
     Time stallLimit{Seconds(2)};            //!< for which writes may wait in vain without downtime
-    Time searchLimit{
-        Seconds(2)}; //!< likewise, around an outage, after which clients look for a server
-    Time blockLimit{Seconds(2)};           //!< likewise, between two blocks of a chain
-    std::optional<Time> thinkTime;         //!< if all clients run a closed loop
-    std::string errorModel;                //!< of the user, in words; or empty
-    std::string fullBus;                   //!< a note on a CSMA bus that was full; or empty
-    bool hasDistance{false};               //!< whether the user has moved the stations of wifi
-    std::string warmUpHint;                //!< how the run gets a warm-up; empty where it cannot
-    bool areServersReal{false};            //!< and so are only asked for their state
-    bool leaderWaitsForDisk{false};        //!< as faults::StalledDisks::holdLeader
-    std::vector<faults::PauseSpan> stalls; //!< pauses of healthy hosts
+    Time searchLimit{Seconds(2)};           //!< likewise, while a client looks for a new leader
+    Time blockLimit{Seconds(2)};            //!< likewise, between two blocks of a chain
+    std::optional<Time> thinkTime;          //!< if all clients run a closed loop
+    std::string errorModel;                 //!< of the user, in words; or empty
+    std::string fullBus;                    //!< a note on a CSMA bus that was full; or empty
+    bool hasDistance{false};                //!< whether the user has moved the stations of wifi
+    std::string warmUpHint;                 //!< how the run gets a warm-up; empty where it cannot
+    bool areServersReal{false};             //!< and so are only asked for their state
+    bool leaderWaitsForDisk{false};         //!< as faults::StalledDisks::holdLeader
+    std::vector<faults::PauseSpan> stalls;  //!< pauses of healthy hosts
     std::vector<judge::Congestion> congestion; //!< the longest first
     std::vector<std::string> notes;            //!< on what the record and the faults do not show
     std::string actsOn;                        //!< label of the detector that acts, or empty
