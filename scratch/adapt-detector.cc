@@ -64,6 +64,8 @@ struct Options
     bool allWindows{false};
     std::optional<double> learningRate;
     WholeNumber seed{1};
+    std::string device{"cpu"};
+    bool checksOnly{false};
     bool quiet{false};
 };
 
@@ -106,8 +108,8 @@ Describe(Options& options)
     add("known",
         po::value(&options.known)->value_name("WHAT")->default_value(options.known),
         "what is known about the data. labels: fine-tunes the model on labels.csv. healthy: it has "
-        "no faults; calibrates the anomaly score, and the false alarms of a model without report "
-        "rules. The default models have such rules, so their reports stay as they are. nothing: "
+        "no faults; calibrates the anomaly score, and raises the threshold of each class that is "
+        "reported wrongly. nothing: "
         "estimates the frequency of each class. auto needs labels: labels if these show a "
         "fault, otherwise healthy");
     add("out", po::value(&options.out)->value_name("FILE"), "the model file to write");
@@ -157,6 +159,12 @@ Describe(Options& options)
     add("seed",
         po::value(&options.seed)->value_name("N")->default_value(options.seed),
         "seed of the random sampling");
+    add("device",
+        po::value(&options.device)->value_name("NAME")->default_value(options.device),
+        "where the classifier trains: cpu, or cuda for a GPU");
+    add("check",
+        po::bool_switch(&options.checksOnly),
+        "only check that this build can train a classifier on --device");
     add("quiet", po::bool_switch(&options.quiet), "no progress");
     return all;
 }
@@ -176,15 +184,14 @@ WriteCard(const Options& options, const std::vector<std::string>& done, std::ost
             out << "- `" << path << "`\n";
         }
     }
-    out << "\n| class | expected share | evidence for one false alarm a day of a peer "
-           "|\n|---|---:|---:|\n"
+    out << "\n| class | expected share | evidence for a report |\n|---|---:|---:|\n"
         << std::setprecision(3);
     for (std::size_t i = 0; i < CLASS_COUNT; ++i)
     {
         out << "| " << FailureClassNames()[i] << " | " << calibration.classShares[i] << " | ";
         if (i > 0)
         {
-            out << calibration.alarmRates[i].ThresholdFor(1.0 / 24);
+            out << calibration.reportRules[i].threshold;
         }
         out << " |\n";
     }
@@ -309,13 +316,6 @@ AdaptToRuns(const Options& options,
         const std::string option = options.fromScratch ? "--from-scratch" : "--weights-only";
         throw std::invalid_argument(option + ": expected runs with faults and their labels");
     }
-    if (known == Known::HEALTHY && model.calibration.reportRules)
-    {
-        std::cerr
-            << "adapt-detector: healthy runs do not calibrate the reports of a model with report "
-               "rules, such as this one; neural-consensus adapt or --hold can make it quieter"
-            << std::endl;
-    }
     const WindowDataset dataset = ReadData(options, model.config, known == Known::LABELS);
     TrainingData data = WindowsToAdaptTo(dataset, options.allWindows);
     if (known == Known::LABELS && options.episodes.value > 0)
@@ -370,6 +370,14 @@ AdaptDetector(int argc, char* argv[])
         std::cout << described;
         return 0;
     }
+    if (options.checksOnly || options.device != "cpu")
+    {
+        LoadBackend().RequireDevice(options.device);
+    }
+    if (options.checksOnly)
+    {
+        return 0;
+    }
     RequireOption(!options.model.empty(), "model");
     RequireOption(!options.data.empty() || !options.heartbeats.empty() ||
                       !options.forecast.empty() || !options.averageWith.empty() ||
@@ -392,6 +400,7 @@ AdaptDetector(int argc, char* argv[])
     training.weightsOnly = options.weightsOnly;
     training.allLayers = training.cosine = options.allLayers || options.fromScratch;
     training.seed = options.seed.value;
+    training.device = options.device;
     training.Validate();
     if (training.allLayers && training.freezeEncoder)
     {

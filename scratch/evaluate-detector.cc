@@ -51,7 +51,7 @@ struct Options
     std::string out;
     std::string scores;
     std::string fitRules;
-    double reportPrice{0.02};
+    double reportPrice{USUAL_REPORT_PRICE};
     std::string device{"cpu"};
     WholeNumber replicates{1000};
     WholeNumber seed{1};

@@ -5,6 +5,7 @@
 #include "model/codec/input-file.h"
 #include "model/codec/json-text.h"
 #include "model/codec/text-lines.h"
+#include "model/detector/learning/adaptation.h"
 #include "model/detector/learning/run-reader.h"
 #include "model/detector/learning/training.h"
 #include "model/detector/learning/window-dataset.h"
@@ -176,8 +177,8 @@ Describe(Options& options)
              "the forecast decides on suspicions with --detector=lstm, too");
     addFiles("report-rules",
              po::value(&options.reportRules)->value_name("FILE"),
-             "when each class is reported, as in models/vitals-rules.json; by default as the rates "
-             "of false alarms on the validation runs allow");
+             "when classes are reported, as in models/vitals-rules.json; the rules of all others "
+             "are fitted to the validation runs");
     addFiles("quiet", po::bool_switch(&options.quiet), "no progress; only the summary at the end");
     po::options_description network("Network", 100);
     auto addNetwork = network.add_options();
@@ -260,9 +261,11 @@ Describe(Options& options)
     addCourse("family-weights",
               po::value(&options.familyWeights)->value_name("FAMILY:X,..."),
               "how many times the runs of these families of a corpus count, as in lan:3,wan:0.5");
-    addCourse("validation-share",
-              Real(training.validationShare),
-              "share of the runs to validate on, 0.01 to 0.99; a corpus has runs for that");
+    addCourse(
+        "validation-share",
+        Real(training.validationShare),
+        "share of the runs to validate on, up to 0.99; a corpus has runs for that. With 0, all "
+        "runs train, the last epoch counts, and the report rules are fitted to these runs");
     addCourse("windows-per-epoch",
               Count(training.windowsPerEpoch),
               "windows drawn for an epoch at most, 1 to 100000000");
@@ -274,7 +277,7 @@ Describe(Options& options)
     addCourse("threads", Count(training.threads), "of LibTorch, 1 to 64; only 1 is deterministic");
     addCourse("device",
               po::value(&training.device)->value_name("NAME")->default_value(training.device),
-              "cpu or cuda");
+              "where to train: cpu, or cuda for a GPU");
     all.add(files).add(network).add(course);
     return all;
 }
@@ -307,20 +310,19 @@ WriteHistory(const TrainingReport& report, std::ostream& out)
     }
 }
 
-std::optional<ReportRules>
+/** @return their text, which is valid */
+std::string
 ReadRules(const std::string& path)
 {
-    if (path.empty())
-    {
-        return std::nullopt;
-    }
     codec::InputFile file(OwnOrShippedFile(path));
     if (!file)
     {
         throw std::invalid_argument("option --report-rules: cannot read " + path);
     }
     codec::TextLines lines(file, path);
-    return ParseReportRules(codec::ReadJsonText(lines));
+    const std::string text = codec::ReadJsonText(lines);
+    ParseReportRules(text);
+    return text;
 }
 
 WindowDataset
@@ -376,9 +378,11 @@ Train(int argc, char* argv[])
     CheckOutputs(options);
     options.model.Validate();
     options.training.Validate();
+    options.training.weightsOnly = options.training.validationShare == 0;
+    LoadBackend().RequireDevice(options.training.device);
 
     const auto forecast = ReadModelFile(options.forecast).forecast;
-    const std::optional<ReportRules> rules = ReadRules(options.reportRules);
+    const std::string rules = options.reportRules.empty() ? "{}" : ReadRules(options.reportRules);
 
     // Opened first: an output that cannot be written is told before the training, not after it.
     AtomicFile out(options.out);
@@ -391,10 +395,12 @@ Train(int argc, char* argv[])
     const WindowDataset dataset = ReadData(options);
     // Recordings of earlier versions lack some of the profile.
     options.model.features = dataset.FeaturesOfRows();
-    const TrainingData data = SplitByRun(dataset,
-                                         options.training.validationShare,
-                                         options.training.seed,
-                                         options.allWindows);
+    const TrainingData data = options.training.weightsOnly
+                                  ? WindowsToAdaptTo(dataset, options.allWindows)
+                                  : SplitByRun(dataset,
+                                               options.training.validationShare,
+                                               options.training.seed,
+                                               options.allWindows);
 
     const auto observer = options.quiet
                               ? std::make_unique<TrainingObserver>()
@@ -403,7 +409,7 @@ Train(int argc, char* argv[])
     const TrainingReport report =
         LoadBackend().Train(options.model, options.training, data, trained, *observer);
     StoredModel model = DecodeModelFile(trained.str(), options.out);
-    model.calibration.reportRules = rules;
+    model.calibration.reportRules = ParseReportRules(rules, model.calibration.reportRules);
     model.forecast = forecast;
     model.forecastDecides = forecast && options.forecastDecides;
     out.Stream() << EncodeModelFile(model);
@@ -416,10 +422,13 @@ Train(int argc, char* argv[])
 
     const EpochReport& best = report.history[report.bestEpoch - 1];
     std::cout << "trained on " << report.trainingWindows << " windows of " << dataset.RunCount()
-              << " runs, best epoch " << report.bestEpoch << " of " << report.history.size()
-              << ": validation accuracy " << std::fixed << std::setprecision(3)
-              << best.validationAccuracy << ", macro-F1 " << best.validationMacroF1 << "; wrote "
-              << options.out << std::endl;
+              << " runs, best epoch " << report.bestEpoch << " of " << report.history.size();
+    if (!options.training.weightsOnly)
+    {
+        std::cout << ": validation accuracy " << std::fixed << std::setprecision(3)
+                  << best.validationAccuracy << ", macro-F1 " << best.validationMacroF1;
+    }
+    std::cout << "; wrote " << options.out << std::endl;
     if (forecast)
     {
         std::cout << "Its suspicions are decided by " << NameForecast(options.forecast)

@@ -20,6 +20,7 @@ $(cat workflow/targets.txt)
 Options:
   --config STUDY='{"KEY": VALUE}'  changes settings of workflow/STUDY/settings.yaml
   --configfile FILE                the same from a file; for plan, a changed copy of configs/default.yaml
+  --device=cuda                    trains the classifiers of models on a GPU; Slurm's jobs ask for one
   --dry-run                        lists the steps, and runs none
   --slurm --jobs N                 runs each step as a job of Slurm, N at a time; needs Snakemake 7
   --executor slurm --jobs N        the same with Snakemake 8 or later and its plugin; not tried
@@ -40,6 +41,8 @@ while [ $# -gt 0 ]; do
   case $1 in
     --job-cores=*) export NC_JOB_CORES=${1#*=} ;;
     --job-cores) export NC_JOB_CORES=${2:-} && shift $(($# > 1)) ;;
+    --device=*) export NC_DEVICE=${1#*=} ;;
+    --device) export NC_DEVICE=${2:-} && shift $(($# > 1)) ;;
     *) words+=("$1") ;;
   esac
   case $1 in
@@ -52,6 +55,7 @@ done
 [ ${#words[@]} -gt 0 ] || stop "expected a target"
 set -- "${words[@]}"
 [[ ${NC_JOB_CORES-1} =~ ^[1-9][0-9]{0,4}$ ]] || stop "--job-cores: expected a number above 0"
+[[ ${NC_DEVICE-cpu} =~ ^(cpu|cuda)$ ]] || stop "--device: expected cpu or cuda"
 # Slurm would keep a job that fits no node in its queue for ever.
 nodes=() # their cores
 [ "$executor" != slurm ] || mapfile -t nodes < <(sinfo --noheader --exact --format=%c 2>/dev/null | sort -n)
@@ -87,6 +91,11 @@ if ! has_all_programs || [ -z "$found" ]; then
   found=${found:-$(find_snakemake)}
 fi
 [ -n "$found" ] || stop "needs a snakemake on the PATH whose Python has $libraries"
+if [ "${NC_DEVICE:-}" = cuda ]; then
+  check=(build/bin/adapt-detector --check --device=cuda)
+  [ "$executor" != slurm ] || check=(srun --gpus=1 --test-only true)
+  said=$("${check[@]}" 2>&1) || stop "no GPU to train on (${said//$'\n'/; })"
+fi
 # These studies run examples, which are not among the programs.
 if [[ " $* " =~ \ (radios(_smoke)?|all)\  ]] && [[ ! -x build/bin/a-swarm || ! -x build/bin/a-cell ]]; then
   scripts/progress.py Building scripts/build.sh a-swarm a-cell

@@ -63,6 +63,7 @@ set(nc_extensive
   neural.NeuralAdaptation
   programs.own_forecast_test
   programs.own_model_test
+  programs.pytorch_test.Manual
   programs.resolved_detectors_test
   scenario.ForecastPrograms.AdaptingChangesNothingButTheForecast
   scenario.TrainingRefuses
@@ -71,6 +72,7 @@ set(nc_extensive
   tools.adapt_python_test
   tools.adapt_stages_test
   tools.advice_test
+  tools.device_test.Device.test_on_slurm_only_the_training_asks_for_a_gpu
   tools.compare_controls_test
   tools.compare_test.Command.test_a_fault_is_named_if_the_run_says_so
   tools.compare_test.Command.test_a_request_meets_each_crash_and_caps_are_marked

@@ -83,7 +83,6 @@ set(nc_headers
   model/detector/diagnosis/incident.h
   model/detector/neural/batch-scorer.h
   model/detector/neural/calibration.h
-  model/detector/neural/class-decision.h
   model/detector/neural/class-offsets.h
   model/detector/neural/holds.h
   model/detector/neural/model-config.h

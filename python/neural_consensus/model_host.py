@@ -3,14 +3,16 @@
 
 It needs only the standard library, since it runs in the user's own Python. python-scorer.cc is the other
 side. Messages go through descriptor 3, each after its length. An answer begins with + or, for an error, -.
-The first answer is "TIMEOUT WINDOW FEATURE... CAUSE=HOLD...". Then each request has the features of a batch
-as floats, and its answer the probabilities.
+The first answer is the JSON of describe(). Then each request has a batch: all its features, all its states,
+and for a central monitor each observer and peer. The answer has the OUTPUTS of each pair, as floats.
 """
 
 import array
 import builtins
 import importlib.machinery
 import importlib.util
+import inspect
+import json
 import numbers
 import os
 import random
@@ -19,12 +21,15 @@ import struct
 import sys
 import traceback
 import types
-from typing import Any, BinaryIO, Set
+from typing import Any, BinaryIO, Dict, List, Set
 
 SOCKET = 3
 LENGTH = struct.Struct("I")
 CLASSES = ["healthy", "pre-failure", "crashed", "byzantine", "partitioned", "slow"]
+CAUSES = ["processor", "memory", "disk", "link"]
+OUTPUTS = ("classes", "causes", "anomaly", "state")
 MODULE = "own_model"
+PACKAGE = os.path.join(os.path.dirname(os.path.realpath(__file__)), "__init__.py")
 PATH_VARIABLE = "NC_MODEL_FILE"  # tells the workers of a process pool where the module is
 
 
@@ -33,13 +38,13 @@ class Refusal(Exception):
 
 
 class ModelFinder:
-    """Lets a worker that was not forked import the model, when it gets one of its functions."""
+    """Lets a worker that was not forked import the model, when it gets one of its functions. It also finds
+    this package, whose parent folder may hold the libraries of another Python."""
 
     @staticmethod
     def find_spec(name: str, *_: Any) -> Any:
-        if name != MODULE:
-            return None
-        return importlib.util.spec_from_file_location(name, os.environ[PATH_VARIABLE])
+        file = {MODULE: os.environ.get(PATH_VARIABLE, ""), "neural_consensus": PACKAGE}.get(name, "")
+        return importlib.util.spec_from_file_location(name, file) if os.path.isfile(file) else None
 
 
 def record_inputs() -> None:
@@ -97,52 +102,95 @@ def make_model(module: types.ModuleType) -> Any:
     return found.pop()()
 
 
-def describe(model: Any) -> str:
+def asked_by(method: Any, *names: str) -> List[str]:
+    """Those of these further arguments that it has parameters for."""
+    return [name for name in names if name in inspect.signature(method).parameters]
+
+
+def whole_number(model: Any, name: str, least: int, most: int, unit: str) -> int:
+    value = getattr(model, name, least)
+    if not isinstance(value, numbers.Integral) or not least <= int(value) <= most:
+        raise Refusal(f"{name} is {value!r}: expected a whole number of {unit}, {least} to {most}")
+    return int(value)
+
+
+def describe(model: Any) -> Dict[str, Any]:
     features = getattr(model, "features", "")
     if isinstance(features, str) or not all(str(name).isidentifier() for name in features):
         raise Refusal("expected an attribute features, a list of columns of observations.csv")
-    timeout, window = getattr(model, "timeout", 60), getattr(model, "window", 1)
-    if not isinstance(window, numbers.Integral) or not 1 <= int(window) <= 1000:
-        raise Refusal(f"window is {window!r}: expected a whole number of ticks, 1 to 1000")
+    window = whole_number(model, "window", 1, 1000, "ticks")
+    timeout = getattr(model, "timeout", 60)
     if not isinstance(timeout, numbers.Real) or not 0 < float(timeout) <= 1e6:
         raise Refusal(f"timeout is {timeout!r}: expected seconds, above 0 and up to 1000000")
     holds = getattr(model, "holds_s", {})
     if not isinstance(holds, dict):
         raise Refusal(f"holds_s is {holds!r}: expected seconds by cause, such as {{'link': 4}}")
-    return " ".join([str(timeout), str(window), *map(str, features),
-                     *(f"{cause}={hold_s}" for cause, hold_s in holds.items())])
+    asks = asked_by(model.score, "state", "observers", "peers")
+    if "state" in asks and not hasattr(model, "state_size"):
+        raise Refusal("score() takes a state: expected an attribute state_size")
+    state_size = whole_number(model, "state_size", 0, 65536, "values") if "state" in asks else 0
+    return {"features": list(map(str, features)), "window": window, "ticks": 1 if state_size else window,
+            "timeout": float(timeout), "state_size": state_size, "asks": asks,
+            "is_central": bool({"observers", "peers"} & set(asks)),
+            "reports_like": str(getattr(model, "reports_like", "")),
+            "holds_s": [[str(cause), str(hold_s)] for cause, hold_s in holds.items()]}
 
 
-def in_order_of_classes(frame: Any) -> Any:
-    """The rows of a data frame. Columns that are named after classes may have any order, and be missing."""
+def in_order_of(expected: List[str], frame: Any) -> Any:
+    """The rows of a data frame. Columns that have the expected names may have any order, and be missing."""
     names = [str(name).lower().replace("_", "-") for name in frame.columns]
     rows = frame.to_numpy()
     if names == [str(number) for number in range(len(names))]:
         return rows
-    if not set(names) <= set(CLASSES) or len(set(names)) < len(names):
+    if not set(names) <= set(expected) or len(set(names)) < len(names):
         raise Refusal(f"score() returned the columns {', '.join(map(str, frame.columns))}: expected some of "
-                      f"{', '.join(CLASSES)}, each once")
-    return [[row[names.index(name)] if name in names else 0 for name in CLASSES] for row in rows]
+                      f"{', '.join(expected)}, each once")
+    return [[row[names.index(name)] if name in names else 0 for name in expected] for row in rows]
 
 
-def score(model: Any, request: bytes, numpy: Any) -> bytes:
-    """The probabilities of a batch. Without NumPy, the model gets nested lists."""
-    window = int(getattr(model, "window", 1))
-    row = [window, len(model.features)] if hasattr(model, "window") else [len(model.features)]
-    peers = len(request) // (4 * window * len(model.features))
-    rows = memoryview(request).cast("f", [peers, *row])
-    answer = model.score(numpy.array(rows) if numpy else rows.tolist())
-    if hasattr(answer, "columns"):
-        answer = in_order_of_classes(answer)
+def table_of(name: str, answer: Any, peers: int, state_size: int) -> List["array.array[float]"]:
+    """One of the OUTPUTS, with a row for each pair."""
+    columns = {"classes": CLASSES, "causes": CAUSES}.get(name, [])
+    shape = [peers] if name == "anomaly" else [peers, len(columns) or state_size]
+    if answer is None and (name in ("causes", "anomaly") or shape[-1] == 0):
+        return [array.array("f", [0] * (shape + [1])[1])] * peers
+    if columns and hasattr(answer, "columns"):
+        answer = in_order_of(columns, answer)
     table = answer.tolist() if hasattr(answer, "tolist") else answer
     try:
-        if len(table) == peers and all(len(each) == len(CLASSES) for each in table):
-            return array.array("f", [value for each in table for value in each]).tobytes()
+        rows = [array.array("f", [each] if name == "anomaly" else list(each)) for each in table]
+        if len(rows) == peers and all(len(row) == (shape + [1])[1] for row in rows):
+            return rows
     except TypeError:
         pass
     got = f"the shape {list(answer.shape)}" if hasattr(answer, "shape") else f"{answer!r:.60}"
-    raise Refusal(f"score() returned {got}: expected [{peers}, {len(CLASSES)}], for each peer the "
-                  f"probabilities of {', '.join(CLASSES)}")
+    what = f"the probabilities of {', '.join(columns)}" if columns else f"its {name}"
+    raise Refusal(f"score() returned {got}: expected {shape}, for each peer {what}")
+
+
+def score(model: Any, form: Dict[str, Any], request: bytes, numpy: Any) -> bytes:
+    """The answer to a request. `form` is that of describe(). Without NumPy, the model gets nested lists."""
+    size, width = form["state_size"], len(form["features"])
+    row = [form["ticks"], width] if hasattr(model, "window") and not size else [width]
+    words = memoryview(request).cast("f")
+    peers = len(words) // (form["ticks"] * width + size + 2 * form["is_central"])
+    rows_end = peers * form["ticks"] * width
+    rows = words[:rows_end].cast("B").cast("f", [peers, *row])
+    ids = memoryview(request).cast("i")[rows_end + peers * size:]
+    further = {"state": [words[rows_end + i * size:][:size] for i in range(peers if form["asks"] else 0)],
+               "observers": ids[::2], "peers": ids[1::2]}
+
+    def given(values: Any) -> Any:
+        if numpy:
+            return numpy.array(values)
+        return [each.tolist() for each in values] if isinstance(values, list) else values.tolist()
+
+    answer = model.score(given(rows), **{name: given(further[name]) for name in form["asks"]})
+    outputs = answer if isinstance(answer, dict) else {"classes": answer}
+    if unknown := set(outputs) - set(OUTPUTS):
+        raise Refusal(f"score() returned the key {min(map(str, unknown))}: expected {', '.join(OUTPUTS)}")
+    tables = [table_of(name, outputs.get(name), peers, size) for name in OUTPUTS]
+    return b"".join(part for parts in zip(*tables) for part in parts)
 
 
 def cause_of(error: BaseException, path: str) -> str:
@@ -167,9 +215,10 @@ def serve(path: str, requests: BinaryIO, answers: BinaryIO) -> None:
             numpy = importlib.import_module("numpy")
         except ImportError:
             numpy = None
-        send(answers, b"+" + describe(model).encode())
+        form = describe(model)
+        send(answers, b"+" + json.dumps(form).encode())
         for length in iter(lambda: requests.read(LENGTH.size), b""):
-            send(answers, b"+" + score(model, requests.read(*LENGTH.unpack(length)), numpy))
+            send(answers, b"+" + score(model, form, requests.read(*LENGTH.unpack(length)), numpy))
     except BaseException as error:  # also sys.exit() in the model
         send(answers, b"-" + " ".join(cause_of(error, path).split()).encode(errors="replace"))
 
@@ -179,6 +228,7 @@ def main(path: str) -> None:
     signal.signal(signal.SIGTTOU, signal.SIG_IGN)  # or `stty tostop` would stop a model that prints
     os.environ[PATH_VARIABLE] = os.path.abspath(path)
     record_inputs()
+    sys.meta_path.insert(0, ModelFinder)
     try:
         serve(path, open(SOCKET, "rb", closefd=False), open(SOCKET, "wb", closefd=False))
     except OSError:

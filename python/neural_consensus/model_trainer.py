@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Trains a user's model further for adapt: python3 model_trainer.py FILE WEIGHTS [RUN...].
+"""Trains a user's model further for adapt: python3 model_trainer.py FILE WEIGHTS DEVICE [RUN...].
 
 Like model_host.py, it runs in the user's own Python. Without runs, it only tries to save and load. It writes
 the name of the model's class to standard output, or else an error in one line, with the exit status 2.
@@ -40,34 +40,46 @@ def load(model: Any, weights: str) -> None:
                            "unless it gets an open file)") from None
 
 
-def train(path: str, weights: str, runs: List[str]) -> str:
+def sample_of(windows: Any, form: Any, numpy: Any) -> bytes:
+    """A request on which scores are compared. A central monitor gets two servers that watch each other."""
+    rows = windows[::max(len(windows) // SAMPLE, 1)][:2 if form["is_central"] else None]
+    last = rows.reshape(len(rows), -1, len(form["features"]))[:, -form["ticks"]:]
+    pairs = numpy.array([1, 2, 2, 1] * form["is_central"], numpy.int32)
+    return bytes(last.tobytes() + bytes(4 * len(rows) * form["state_size"]) + pairs.tobytes())
+
+
+def train(path: str, weights: str, device: str, runs: List[str]) -> str:
     module = host.import_seeded(path)
     model = host.make_model(module)
     if missing := [call for name, call in METHODS.items() if not callable(getattr(model, name, None))]:
         raise host.Refusal(f"to adapt it, add to the class {type(model).__name__}: {', '.join(missing)}")
     numpy = importlib.import_module("numpy")
+    asks = host.asked_by(model.fit, "device", "clusters")
+    if device != "cpu" and "device" not in asks:
+        raise host.Refusal(f"--device={device}: expected fit() to have a parameter device")
     if runs:
-        data = module_of_package("data").load(*runs, features=list(model.features), all_windows=True,
-                                              window=getattr(model, "window", None))
-        sample = data.windows[::max(len(data.labels) // SAMPLE, 1)].tobytes()
-        before = host.score(model, sample, numpy)
-        model.fit(*data)
+        read, form = module_of_package("data").load, host.describe(model)
+        data = read(*runs, features=form["features"], all_windows=True, window=getattr(model, "window", None))
+        clusters = read(*runs, features=form["features"], clusters=True) if "clusters" in asks else None
+        sample = sample_of(data.windows, form, numpy)
+        before = host.score(model, form, sample, numpy)
+        model.fit(*data, **{name: {"device": device, "clusters": clusters}[name] for name in asks})
     model.save(weights)
     loaded = host.make_model(module)
     load(loaded, weights)
-    if runs and host.score(loaded, sample, numpy) == before != host.score(model, sample, numpy):
+    if runs and host.score(loaded, form, sample, numpy) == before != host.score(model, form, sample, numpy):
         raise host.Refusal("after save() and load(), it scores as before fit(): expected load(path) to "
                            "change the object on which it is called")
     return str(type(model).__name__)
 
 
-def main(path: str, weights: str, *runs: str) -> None:
+def main(path: str, weights: str, device: str, *runs: str) -> None:
     with os.fdopen(os.dup(1), "w") as answer:
         os.dup2(2, 1)  # what the model prints
         os.environ[host.PATH_VARIABLE] = os.path.abspath(path)
         host.record_inputs()
         try:
-            answer.write(train(path, weights, list(runs)))
+            answer.write(train(path, weights, device, list(runs)))
         except KeyboardInterrupt:
             sys.exit(130)
         except BaseException as error:  # also sys.exit() in the model

@@ -98,7 +98,8 @@ TEST_F(OlderFiles, AModelOfEachVersionDetectsACrash)
                                                   {6, "files-2026-12-26/model.ncm"},
                                                   {7, "models/version-7.ncm"},
                                                   {8, "models/version-8.ncm"},
-                                                  {9, "files-2027-01-05/model.ncm"}};
+                                                  {9, "files-2027-01-05/model.ncm"},
+                                                  {10, "models/version-10.ncm"}};
     for (const auto& [version, name] : models)
     {
         SCOPED_TRACE(name);

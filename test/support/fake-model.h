@@ -38,12 +38,12 @@ class FakeModel : public PeerScorer
      * @param record to keep
      */
     FakeModel(std::size_t rows, Record& record)
-        : m_record(record)
+        : PeerScorer({}, record.calibration),
+          m_record(record)
     {
         m_config.window = rows;
-        // It never gives a false alarm, so that a class is named as soon as it is the most
-        // probable.
-        m_record.calibration.alarmRates.fill({-100, 1});
+        // A class is named as soon as it is more probable than health.
+        m_calibration.reportRules.fill({0, 1e-9, 0, 4});
     }
 
     /** @param profile that it claims to want; core without this */
@@ -52,14 +52,9 @@ class FakeModel : public PeerScorer
         m_config.profile = profile;
     }
 
-    const ModelConfig& Config() const override
+    bool CanPeek() const override
     {
-        return m_config;
-    }
-
-    const Calibration& GetCalibration() const override
-    {
-        return m_record.calibration;
+        return true;
     }
 
     void SetPeerCount(std::size_t peers) override
@@ -72,16 +67,10 @@ class FakeModel : public PeerScorer
         m_peers[peer] = {};
     }
 
-    bool IsReady(uint32_t peer) const override
-    {
-        return m_peers[peer].rows >= m_config.window;
-    }
-
     void Take(const std::vector<uint32_t>& peers, const float* rows) override
     {
         for (std::size_t i = 0; i < peers.size(); ++i)
         {
-            ++m_peers[peers[i]].rows;
             m_peers[peers[i]].silence = rows[i * CORE_FEATURES + TIME_SINCE_LAST];
         }
     }
@@ -107,7 +96,6 @@ class FakeModel : public PeerScorer
   private:
     struct Peer
     {
-        std::size_t rows{0};
         float silence{0};
     };
 
@@ -122,7 +110,6 @@ class FakeModel : public PeerScorer
     }
 
     Record& m_record;
-    ModelConfig m_config;
     std::vector<Peer> m_peers;
 };
 

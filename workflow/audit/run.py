@@ -4,9 +4,10 @@ import json
 
 import numpy as np
 
+from neural_consensus.data.stretches import ends_window
 from neural_consensus.texts import seconds, servers_in
 from workflow.shared.shard import CLASSES, NEVER, Shard
-from workflow.shared.windows import NS, WINDOW, follows, rows_since
+from workflow.shared.windows import NS, TICK_NS, WINDOW
 
 WARM_UP_NS = 5 * NS  # no fault starts before
 SHORTEST_GAP = 0.1  # of the mean gap: no gap between faults is drawn shorter
@@ -98,6 +99,6 @@ class Run:
 
     def steady_windows(self):
         """Rows whose whole window is healthy, by a target without a fault for a while."""
-        breaks = ~follows(self.observer, self.target, self.time_ns) | ~np.roll(self.plain, 1)
-        whole = self.plain & (rows_since(breaks) >= WINDOW) & (self.weight > 0)
+        ends = ends_window(self.observer, self.target, self.time_ns, WINDOW, TICK_NS, ~np.roll(self.plain, 1))
+        whole = self.plain & ends & (self.weight > 0)
         return whole & ~self.troubled(self.target, STEADY_NS) & (self.time_ns >= START_NS)

@@ -7,10 +7,11 @@ import pandas as pd
 from scipy.sparse import coo_array
 from scipy.sparse.csgraph import connected_components
 
+from neural_consensus.data.stretches import COUNTED_NS, ends_window
 from workflow.audit.crashes import moments_of
 from workflow.audit.run import START_NS, STEADY_NS, Run
 from workflow.shared.shard import CLASSES, Shard
-from workflow.shared.windows import NS, STRETCH_CAP_NS, TICK_NS, WINDOW, described, follows, rows_since
+from workflow.shared.windows import NS, TICK_NS, WINDOW, described
 
 PER_EPISODE = 2
 MESSAGE_RATE = 4  # column of the features
@@ -73,7 +74,7 @@ def labelled_windows(run, hashes, blank):
             for number in np.unique(stretch):
                 rows = mine[stretch == number]
                 if CLASSES[label] in ("crashed", "partitioned"):
-                    rows = rows[run.time_ns[rows] < run.time_ns[rows[0]] + STRETCH_CAP_NS]
+                    rows = rows[run.time_ns[rows] < run.time_ns[rows[0]] + COUNTED_NS]
                 rows = rows[usable[rows]]
                 if len(rows):
                     chosen = rows[np.argsort(hashes[rows], kind="stable")[:PER_EPISODE]]
@@ -185,7 +186,7 @@ def hashes_of_tests(path):
     """Of a run for tests nothing is looked at but the hashes of its windows."""
     with Shard(path) as shard:
         keys = (shard.column(f"rows/{name}") for name in ("observer", "target", "time_ns"))
-        last = np.flatnonzero(rows_since(~follows(*keys)) >= WINDOW)
+        last = np.flatnonzero(ends_window(*keys, WINDOW, TICK_NS))
         hashes, blank = window_hashes(shard.column("rows/features"), last)
     return Copies(hashes[last][~blank[last]], np.count_nonzero(blank))
 

@@ -7,11 +7,11 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
+from neural_consensus.data.stretches import ends_window
 from neural_consensus.texts import servers_in
 from workflow.shared.shard import CLASS_TYPE, CLASSES, NEVER, NO_LABEL, ROLES, ShardWriter, enum_of, rounded
+from workflow.shared.windows import TICK_NS, WINDOW
 
-TICK_NS = 100_000_000
-WINDOW = 20  # rows of a window
 CONTEXT_TICKS = 100  # kept before and after whatever happens to a server
 BLOCK_TICKS = 60  # a healthy stretch is kept or left out in pieces of this length
 
@@ -58,14 +58,10 @@ def kept_blocks(servers, ticks, factor, seed):
     return np.repeat(chosen, BLOCK_TICKS, axis=1)[:, : ticks + 1]
 
 
-def ends_window(rows):
-    """Whether a row ends a window: enough rows of its pair without a gap. Rows by pair and time."""
-    follows = (
-        (rows["observer"].diff() == 0) & (rows["target"].diff() == 0) & (rows["time_ns"].diff() * 2 <= 3 * TICK_NS)
-    ).to_numpy()
-    places = np.arange(len(rows))
-    first = np.maximum.accumulate(np.where(follows, 0, places))
-    return (places - first + 1 >= WINDOW) & (rows["label"] != NO_LABEL).to_numpy()
+def is_labelled_end(rows):
+    """Whether a row ends a window, and has a label. Rows by pair and time."""
+    keys = (rows[name].to_numpy() for name in ("observer", "target", "time_ns"))
+    return ends_window(*keys, WINDOW, TICK_NS) & (rows["label"] != NO_LABEL).to_numpy()
 
 
 def thin(rows, eventful, kept):
@@ -74,11 +70,11 @@ def thin(rows, eventful, kept):
     tick = (rows["time_ns"] // TICK_NS).to_numpy()
     target = rows["target"].to_numpy()
     always = eventful[target, tick]
-    windows = np.count_nonzero(ends_window(rows))
+    windows = np.count_nonzero(is_labelled_end(rows))
     stay = always | kept[target, tick]
     rows = rows[stay].reset_index(drop=True)
     always = always[stay]
-    ends = ends_window(rows)
+    ends = is_labelled_end(rows)
     sampled = np.count_nonzero(ends & ~always)
     certain = np.count_nonzero(ends & always)
     weight = (windows - certain) / sampled if sampled else 0.0

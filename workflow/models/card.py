@@ -4,7 +4,7 @@ import hashlib
 import json
 from pathlib import Path
 
-from neural_consensus.model_header import header_of
+from neural_consensus.model_file import header_of
 from workflow.models import recipes
 
 
@@ -29,7 +29,6 @@ def card(model, scores, profile, settings, version):
     classes = list(scores["identifiable"]["window"]["classes"])
     option = {"lstm": "--detector=lstm:threshold=0.5", "lstm-vitals": "--detector=lstm"}.get(profile, f"--profile={profile}")
     training, corpora, split = recipes.training_of(settings, profile), recipes.corpora_of(settings, profile), settings["split"]
-    fitting = recipes.fitting_of(settings, profile, "FILE")
     chosen = settings["chosen_rules"].get(profile)
     but = f", but those of {named(chosen)} are chosen in `workflow/models/settings.yaml`" if chosen else ""
     radios = " Some of its runs replay recorded radios [1, 2]." * ("corpus_varied" in corpora)
@@ -43,7 +42,7 @@ def card(model, scores, profile, settings, version):
         "|---|---|",
         f"| trained on | the training runs of {named(corpora)}, configuration {version}.{radios} |",
         f"| by | `train-detector {training}`, seed {header['seed']}, best epoch {header['best_epoch']} |",
-        *([f"| report rules | `evaluate-detector {fitting}`{but} |"] if fitting else []),
+        f"| report rules | fitted to the validation runs{but} |",
         f"| forecast | {settings['forecast']['recipe']}{' This classifier raises the suspicions in its place.' * (profile == 'lstm')} |",
         f"| SHA-256 | `{hashlib.sha256(model).hexdigest()}` |",
         "",

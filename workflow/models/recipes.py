@@ -18,11 +18,9 @@ def training_of(settings: Settings, name: str) -> str:
     return settings.get(name) or f"--profile={name} {settings['training']}"
 
 
-def fitting_of(settings: Settings, name: str, out: str) -> str:
-    """Options of evaluate-detector. Rules that the recipe names stay, and only validation runs fit any."""
-    is_fitted = (name in settings["report_prices"] and settings["split"] == "validation"
-                 and "--report-rules" not in training_of(settings, name))
-    return f"--fit-rules={out} --report-price={settings['report_prices'][name]}" if is_fitted else ""
+def rules_option(settings: Settings, name: str, chosen: str) -> str:
+    """Names the file of the chosen report rules, unless the recipe has its own."""
+    return "" if "--report-rules" in training_of(settings, name) else f"--report-rules={chosen}"
 
 
 def training_with_forecast(settings: Settings, name: str) -> str:

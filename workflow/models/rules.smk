@@ -1,6 +1,8 @@
 # The detectors that the project ships: scripts/workflow.sh models
-# Trains the two default models, fits their report rules, writes their cards, and ends with the acceptance table.
+# Trains the two default models, writes their cards, and ends with the acceptance table.
 # older_models trains the frozen ones, and models_smoke all five on the small corpus.
+
+import json
 
 from workflow.models import recipes
 
@@ -9,6 +11,7 @@ configfile: "workflow/models/settings.yaml"
 
 
 MODELS = sizes_of(config, "models")
+DEVICE = os.environ.get("NC_DEVICE", "cpu")  # which workflow.sh sets
 
 
 wildcard_constraints:
@@ -38,7 +41,6 @@ def shards_of_card(wildcards):
 rule models:
     input:
         results_of_models("models", "vitals", "lstm-vitals"),
-        expand("results/models/{name}-rules.json", name=["vitals", "lstm-vitals"]),
         "results/models/lstm.png",
         "results/acceptance/tables.md",
 
@@ -59,58 +61,54 @@ rule models_smoke:
         "results/models_smoke/lstm.png",
 
 
+rule chosen_rules_of_model:
+    output:
+        rules="results/{models}/{shipped}/chosen-rules.json",
+    params:
+        rules=lambda wildcards: json.dumps(MODELS[wildcards.models]["chosen_rules"].get(wildcards.shipped, {})),
+    shell:
+        "echo {params.rules:q} >{output.rules}"
+
+
 rule train_model:
     input:
+        rules="results/{models}/{shipped}/chosen-rules.json",
         shards=lambda wildcards: [shard for corpus in corpora_of_model(wildcards) for shard in shards_of(corpus, **WITH_FAULTS)],
     output:
-        model="results/{models}/{shipped}/trained.ncm",
+        model="results/{models}/{shipped}.ncm",
         history="results/{models}/{shipped}.csv",
     params:
         build=BUILD,
         training=lambda wildcards: recipes.training_with_forecast(MODELS[wildcards.models], wildcards.shipped),
+        rules=lambda wildcards, input: recipes.rules_option(MODELS[wildcards.models], wildcards.shipped, input.rules),
         data=shards_as_data,
     threads: CORES  # It uses one, but holds all rows in memory, so no second training may run beside it.
     resources:
         mem_mb=memory.of_rows,
+        **({"slurm_extra": "--gpus=1"} if DEVICE == "cuda" else {}),
     message:
         "Training {output.model}"
     shell:
-        "{PROGRAMS}/train-detector {params.training} {params.data}"
+        "{PROGRAMS}/train-detector {params.training} {params.rules} {params.data} --device={DEVICE}"
         " --out={output.model} --history={output.history}"
 
 
-# Without rules to fit, the trained model stays as it is.
-rule fit_rules_of_model:
+rule score_model:
     input:
-        model="results/{models}/{shipped}/trained.ncm",
+        model="results/{models}/{shipped}.ncm",
         shards=shards_of_card,
     output:
         scores="results/{models}/{shipped}/evaluation.json",
-        model="results/{models}/{shipped}/fitted.ncm",
     params:
         split=lambda wildcards: MODELS[wildcards.models]["split"],
-        fitting=lambda wildcards, output: recipes.fitting_of(MODELS[wildcards.models], wildcards.shipped, output.model),
         data=shards_as_data,
         folder=folder_of_output,
     resources:
         mem_mb=memory.of_rows,
     message:
-        "Scoring {wildcards.shipped}, and fitting its report rules"
+        "Scoring {wildcards.shipped}"
     shell:
-        "cp {input.model} {output.model} && {PROGRAMS}/evaluate-detector --model={input.model} --split={params.split}"
-        " {params.fitting} {params.data} --out={params.folder}"
-
-
-rule finish_model:
-    input:
-        model="results/{models}/{shipped}/fitted.ncm",
-    output:
-        model="results/{models}/{shipped}.ncm",
-        rules="results/{models}/{shipped}-rules.json",
-    params:
-        chosen=lambda wildcards: MODELS[wildcards.models]["chosen_rules"].get(wildcards.shipped, {}),
-    script:
-        "report_rules.py"
+        "{PROGRAMS}/evaluate-detector --model={input.model} --split={params.split} {params.data} --out={params.folder}"
 
 
 rule card_of_model:

@@ -13,7 +13,6 @@ models:
   training: --type=streaming --observers=2 --epochs=8 --learning-rate=0.002 --weight-decay=0.05
   lstm: --type=lstm-autoencoder --epochs=40 --windows-per-epoch=100000 --batch-size=128 --learning-rate=0.002
     --schedule-patience=2 --patience=20 --balanced=1
-  report_prices: {vitals: 0.02, lstm-vitals: 0.02} # of evaluate-detector, which fits their report rules
   # These replace the fitted rules of their classes. The fit scores single observers tick by tick. These rules
   # were chosen by the incidents of whole runs, on the networks of the acceptance, but with other seeds.
   chosen_rules:

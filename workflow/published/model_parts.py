@@ -5,7 +5,7 @@ import hashlib
 import json
 from pathlib import Path
 
-from neural_consensus.model_header import header_of, tensors_of
+from neural_consensus.model_file import header_of, tensors_of
 
 WORD = 4  # bytes of a weight
 

@@ -3,8 +3,9 @@
 import numpy as np
 from joblib import Parallel, delayed
 
+from neural_consensus.data.stretches import is_late
 from workflow.shared.shard import CLASSES, Shard
-from workflow.shared.windows import STRETCH_CAP_NS, described
+from workflow.shared.windows import described
 
 KEY = ("time_ns", "observer", "target")
 FLAGS = ("identifiable_vitals", "predictable")
@@ -22,14 +23,6 @@ class Windows:
         self.soon = self.label == CLASSES.index("pre-failure")
         self.alive = np.isin(self.label, [CLASSES.index(name) for name in ("healthy", "slow", "pre-failure")])
         self.foreseeable = self.alive & ~(self.soon & ~self.predictable)
-
-
-def ages(pair, label, time_ns):
-    """How long each row's label has stood; rows by pair and time."""
-    begins = np.ones(len(label), dtype=bool)
-    begins[1:] = (pair[1:] != pair[:-1]) | (label[1:] != label[:-1])
-    first = np.maximum.accumulate(np.where(begins, np.arange(len(label)), 0))
-    return time_ns - time_ns[first]
 
 
 def chosen(label, weight, count, random):
@@ -51,10 +44,8 @@ def sample(path, count):
     with Shard(path) as shard:
         attributes = shard.attributes
         time, label = shard.column("rows/time_ns"), shard.column("rows/label")
-        pair = shard.column("rows/observer").astype(np.int64) << 16 | shard.column("rows/target")
         weight = shard.column("rows/weight").astype(np.float64)
-        age = ages(pair, label, time)
-        capped = np.isin(label, [CLASSES.index("crashed"), CLASSES.index("partitioned")]) & (age >= STRETCH_CAP_NS)
+        capped = is_late(shard.column("rows/observer"), shard.column("rows/target"), time, label)
         weight[(shard.column("rows/grace") == 1) | capped | (label < 0)] = 0
         random = np.random.Generator(np.random.PCG64(int(attributes["seed"])))
         rows, stand_for = chosen(label, weight, count, random)

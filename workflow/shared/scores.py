@@ -2,6 +2,7 @@
 
 import numpy as np
 
+from neural_consensus.compare.scoring.classes import f1_terms
 from neural_consensus.intervals import draws_of
 from workflow.shared.shard import CLASSES
 
@@ -19,10 +20,8 @@ def confusions(truth, guess, weight, run):
 
 def f1_of(matrix):
     """By class; nothing for a class that does not occur. Any number of matrices."""
-    hits = np.diagonal(matrix, axis1=-2, axis2=-1)
-    both = matrix.sum(axis=-1) + matrix.sum(axis=-2)
     with np.errstate(invalid="ignore", divide="ignore"):
-        return np.where(matrix.sum(axis=-1) > 0, 2 * hits / both, np.nan)
+        return np.where(matrix.sum(axis=-1) > 0, np.divide(*f1_terms(matrix)), np.nan)
 
 
 def mean_f1(matrix, of):

@@ -5,25 +5,10 @@ import numpy as np
 NS = 1_000_000_000
 TICK_NS = 100_000_000
 WINDOW = 20
-STRETCH_CAP_NS = 5 * NS  # of one crash or partition: the rest is the same again
 PROFILES = ("core", "witness", "vitals")
 CORE = 16  # features of the profile core, the first ones
 FIRST_VITAL = "write_time"  # the first of those that the profile vitals adds
 LOOKS_BACK = (0, 5, WINDOW - 1)  # ticks: features beyond the core have a memory of their own
-
-
-def follows(observer, target, time_ns):
-    """Whether each row is the next one of the pair before it; rows by pair and time."""
-    next_one = np.zeros(len(time_ns), dtype=bool)
-    next_one[1:] = (np.diff(observer.astype(int)) == 0) & (np.diff(target.astype(int)) == 0)
-    next_one[1:] &= np.diff(time_ns) * 2 <= 3 * TICK_NS
-    return next_one
-
-
-def rows_since(breaks):
-    """How many rows there are from the last break on, itself among them."""
-    places = np.arange(len(breaks))
-    return places - np.maximum.accumulate(np.where(breaks, places, 0)) + 1
 
 
 def summaries(features, last):

@@ -45,6 +45,10 @@ FindActingDetector(const Ptr<Node>& node, const std::string& label, const std::s
     {
         if (label.empty() ? detectors.size() == 1 : each->Label() == label)
         {
+            if (const auto* neural = dynamic_cast<NeuralFailureDetector*>(each))
+            {
+                neural->RequireLocalModel();
+            }
             return *each;
         }
         labels += (labels.empty() ? "" : " or ") + each->Label();

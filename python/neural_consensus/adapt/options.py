@@ -15,6 +15,7 @@ import pandas as pd
 from neural_consensus.adapt import probe
 from neural_consensus.adapt.adaptation import Outcome, rejection
 from neural_consensus.adapt.decisions import LEAST_FALSE_POSITIVES
+from neural_consensus.adapt.device import Device, complaint_about, device_of
 from neural_consensus.adapt.parts import CLASSIFIER, FORECAST, Classifier, Forecast, Part
 from neural_consensus.adapt.python_file import is_adapted_file, is_python, weights_of
 from neural_consensus.adapt.python_model import check_methods
@@ -23,6 +24,7 @@ from neural_consensus.adapt.workshop import BY_FORECAST, CHOICE, STRETCH_OPTIONS
 from neural_consensus.compare import options as of_compare
 from neural_consensus.compare.comparison import Case, Comparison
 from neural_consensus.importers.program import Refusal, note, stop
+from neural_consensus.model_file import MAGIC
 from neural_consensus.programs import shipped, shipped_with
 from neural_consensus.recording import RADIOS, read_recording
 from neural_consensus.sweep.inputs import options_behind
@@ -31,7 +33,6 @@ from neural_consensus.sweep.runner import Runner, has_other_results
 from neural_consensus.sweep.trials import ALLOW_UNUSED
 from neural_consensus.usage.adapt import parser
 
-MAGIC = b"NCMODEL"
 OF_REPLAYS = {"trace_start_s", "radio_start_1_s"}  # parameters of networks that replay a measurement
 
 
@@ -107,10 +108,10 @@ def model_in(summary: dict[str, Any], simulator: str) -> Path:
     stop(f"cannot find the simulator's {name}: name its file with --model")
 
 
-def trainable(model: Path, option: str) -> Path:
+def trainable(model: Path, option: str, device: str) -> Path:
     """The model that this option names, unless it cannot be trained further, which ends the program."""
     if is_python(model):
-        check_methods(model)
+        check_methods(model, device)
     elif not is_model(model):
         stop(f"{option}: expected {model} to be a model file, as train-detector writes it, or a model in "
              "Python")
@@ -191,28 +192,30 @@ def obstacle_to_classifier(cases: Sequence[Case], given: argparse.Namespace, nee
     for case in cases:
         if complaint := of_compare.complaint_about(case, given, *of_compare.faults_of(given)):
             return f"it learns from random faults, which {case.name} cannot have ({complaint})"
-    if needs_libtorch and of_compare.complaint_about(cases[0], given, "--detector=lstm"):
+    if needs_libtorch and complaint_about(Device()):
         return "its training needs LibTorch, which this build lacks"
     return ""
 
 
-def classifier_of(workshop: Workshop, given: argparse.Namespace, has_pauses: bool) -> Part | Outcome:
+def classifier_of(workshop: Workshop, given: argparse.Namespace, has_pauses: bool,
+                  device: Device) -> Part | Outcome:
     cases = workshop.comparison.cases
     if given.recording and not (given.program or given.cases or cases[0].value_of("topology") or has_pauses):
         return Outcome(CLASSIFIER, False, "a recording has no faults to learn from")
     if obstacle := obstacle_to_classifier(cases, given, not is_python(workshop.original)):
         return Outcome(CLASSIFIER, False, obstacle)
     probes = {case.name: probe_faults(case, given, workshop.servers[case.name]) for case in cases}
-    return Classifier(workshop, probes, given.quick)
+    return Classifier(workshop, probes, given.quick, device=device)
 
 
 def plan_of(given: argparse.Namespace) -> tuple[Workshop, list[Part | Outcome]]:
     """A part that cannot be adapted already has its outcome."""
+    device = device_of(given, needs_libtorch=not is_python(Path(given.model)))
     cases = of_compare.cases_of(given)
     text = detector_of(given.model)
     summaries = {case.name: summary_of(case, given, text) for case in cases}
     of_compare.refuse_unused(cases, given, [text])
-    original = trainable(model_in(summaries[cases[0].name], given.simulator), "--model")
+    original = trainable(model_in(summaries[cases[0].name], given.simulator), "--model", given.device)
     if original.resolve() == given.out.resolve():
         stop(f"--out: expected another file than the original, {given.out}")
     if has_other_results(given.work):
@@ -229,4 +232,4 @@ def plan_of(given: argparse.Namespace) -> tuple[Workshop, list[Part | Outcome]]:
         return workshop, [Outcome(part, False, reason) for part in (FORECAST, CLASSIFIER)]
     has_pauses = bool(files_of_pauses(summaries.values()))
     forecast = forecast_of(workshop, given, summaries, recorded)
-    return workshop, [forecast, classifier_of(workshop, given, has_pauses)]
+    return workshop, [forecast, classifier_of(workshop, given, has_pauses, device)]

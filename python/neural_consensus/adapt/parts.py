@@ -13,6 +13,7 @@ import pandas as pd
 from neural_consensus.adapt import decisions, recipes, runs
 from neural_consensus.adapt.changes import AFTER, BEFORE, pooled
 from neural_consensus.adapt.decisions import Decision
+from neural_consensus.adapt.device import Device
 from neural_consensus.adapt.python_file import is_python
 from neural_consensus.adapt.python_model import PythonRecipe
 from neural_consensus.adapt.recipes import Recipe
@@ -85,6 +86,7 @@ class Classifier(Part):
     probes: Mapping[str, Sequence[str]] = field(default_factory=dict)
     is_quick: bool = False  # it then has a single candidate, so the test makes no choice
     baselines: Sequence[str] = ()  # detectors that are scored beside the models
+    device: Device = Device()
 
     @property
     def first_stage(self) -> Stage:
@@ -92,10 +94,10 @@ class Classifier(Part):
 
     def recipe_of(self, start: Path | None) -> Recipe:
         if start is None:
-            return recipes.new_classifier(self.workshop.original, self.workshop.minutes)
+            return recipes.new_classifier(self.workshop.original, self.workshop.minutes, self.device)
         if is_python(start):
-            return PythonRecipe(start)
-        return recipes.tuned_classifier(start, self.workshop.minutes)
+            return PythonRecipe(start, device=self.device)
+        return recipes.tuned_classifier(start, self.workshop.minutes, self.device)
 
     def training_samples(self) -> list[Sample]:
         sizes = self.workshop.comparison

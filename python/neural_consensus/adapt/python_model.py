@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from neural_consensus import model_inputs
+from neural_consensus.adapt.device import Device
 from neural_consensus.adapt.python_file import PythonModel, weights_of
 from neural_consensus.adapt.recipes import Recipe
 from neural_consensus.importers.program import stop
@@ -19,11 +20,12 @@ HOST = Path(model_inputs.__file__).with_name("model_host.py")
 TRAINER = HOST.with_name("model_trainer.py")
 
 
-def run_trainer(model: Path, folder: Path, runs: Sequence[str] = (),
+def run_trainer(model: Path, folder: Path, device: Device, runs: Sequence[str] = (),
                 environment: Mapping[str, str] = os.environ) -> str:
     """Saves the weights in the folder, and returns the name of the class. The simulator starts the same
     Python, with the same seed of its hashes."""
-    done = subprocess.run(["python3", "-Bu", str(TRAINER), str(model), str(folder / "weights"), *runs],
+    done = subprocess.run([*device.launcher, "python3", "-Bu", str(TRAINER), str(model),
+                           str(folder / "weights"), device.name, *runs],
                           stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True,
                           env={"PYTHONHASHSEED": "0", **environment})
     if done.returncode or not done.stdout:
@@ -31,20 +33,18 @@ def run_trainer(model: Path, folder: Path, runs: Sequence[str] = (),
     return done.stdout
 
 
-def check_methods(model: Path) -> None:
+def check_methods(model: Path, device: str) -> None:
     """Ends the program if the model cannot be trained, saved or loaded."""
     with tempfile.TemporaryDirectory() as folder:
-        run_trainer(model, Path(folder))
+        run_trainer(model, Path(folder), Device(device))
 
 
 class PythonRecipe(Recipe):
+    suffix = ".py"
+
     @property
     def trainer(self) -> str:
         return str(TRAINER)
-
-    @property
-    def suffix(self) -> str:
-        return ".py"
 
     def train(self, model: Path, data: Sequence[str], more: Sequence[str],
               environment: Mapping[str, str]) -> None:
@@ -56,7 +56,8 @@ class PythonRecipe(Recipe):
         record = place.absolute() / "model-inputs.ndjson"
         record.write_bytes(b"")
         runs = [option.removeprefix("--data=") for option in data]
-        name = run_trainer(self.start, weights, runs, {**environment, model_inputs.VARIABLE: str(record)})
+        name = run_trainer(self.start, weights, self.device, runs,
+                           {**environment, model_inputs.VARIABLE: str(record)})
         passing = (str(weights), *(str(Path(run).absolute()) for run in runs))
         lines = record.read_text().splitlines(keepends=True)
         record.write_text("".join(line for line in lines if not json.loads(line)[1].startswith(passing)))

@@ -7,74 +7,58 @@ import sys
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
+from typing import ClassVar
 
-from neural_consensus.model_header import header_of, with_header
+from neural_consensus.adapt.device import Device
 from neural_consensus.programs import program
 
-OF_CLASSIFIER = ("--known=labels", "--weights-only", "--all-windows", "--input-noise=0.2")
+INPUT_NOISE = "--input-noise=0.2"
 LONGER_FROM_SCRATCH = 4  # times the epochs of fine-tuning
 PROFILE = "vitals"  # of the pretrained classifier
-# The options of train-detector for a network like that of the pretrained classifier.
+# The options of train-detector for a network like that of the pretrained classifier. With this cap, a fault
+# weighs about ten times as much as health.
 NETWORK = ("--type=streaming", f"--profile={PROFILE}", "--causes=1", "--window=10", "--dropout=0",
-           "--all-windows=1", "--least-scale=1")
-WEIGHT_OF_FAULTS = 10  # against health, in a training from scratch; the pretrained classifier has 7 to 20
+           "--all-windows=1", "--least-scale=1", "--observers=100", "--max-class-weight=2.5")
 
 
-def call(name: str, *options: str, environment: Mapping[str, str] | None = None) -> None:
-    command = [program(name), *options]
-    if status := subprocess.run(command, stdout=subprocess.DEVNULL, env=environment).returncode:
+def call(*command: str, environment: Mapping[str, str] | None = None) -> None:
+    if status := subprocess.run(command, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
+                                env=environment).returncode:
         sys.exit(status)  # it has said why
-
-
-def weigh_faults_alike(model: Path) -> None:
-    """Further training weighs each class by its offset. train-detector fits the offsets to its validation,
-    and a class that a short run lacks would outweigh all others."""
-    content = model.read_bytes()
-    header = header_of(content)
-    header["class_offsets"] = [0] + [-math.log(WEIGHT_OF_FAULTS)] * (len(header["classes"]) - 1)
-    model.write_bytes(with_header(content, header))
 
 
 @dataclass(frozen=True)
 class Recipe:
-    """Makes a new model of the file `start`, with these options of adapt-detector."""
+    """Makes a new model of the file `start`, with these options of its trainer."""
 
     start: Path
     options: tuple[str, ...] = ()
+    device: Device = Device()
+    suffix: ClassVar[str] = ".ncm"
+    start_option: ClassVar[str] = "--model"
 
     @property
     def trainer(self) -> str:
         return program("adapt-detector")
 
-    @property
-    def suffix(self) -> str:
-        return ".ncm"
-
     def train(self, model: Path, data: Sequence[str], more: Sequence[str],
               environment: Mapping[str, str]) -> None:
         """`data` has the options that name the data, and `more` the seed and any --quiet."""
-        call("adapt-detector", f"--model={self.start}", *self.options, *data, *more, f"--out={model}",
-             environment=environment)
+        call(*self.device.launcher, self.trainer, f"{self.start_option}={self.start}", *self.options,
+             f"--device={self.device.name}", *data, *more, f"--out={model}", environment=environment)
 
     def move(self, model: Path, file: Path) -> None:
         model.rename(file)
 
 
 class NewClassifier(Recipe):
-    """It takes only the forecast from `start`. Its scaling, weights and report rules all come from the data.
-    A few minutes have too few faults to hold any out, so the rules are fitted to the runs of the training."""
+    """It takes only the forecast from `start`. Its scaling, weights and report rules all come from the data."""
 
-    def train(self, model: Path, data: Sequence[str], more: Sequence[str],
-              environment: Mapping[str, str]) -> None:
-        scaled, trained = model.with_stem("scaled"), model.with_stem("trained")
-        call("train-detector", *NETWORK, "--epochs=1", "--validation-share=0.01", *data, *more,
-             f"--forecast={self.start}", f"--out={scaled}", environment=environment)
-        weigh_faults_alike(scaled)
-        Recipe(scaled, self.options).train(trained, data, more, environment)
-        call("evaluate-detector", f"--model={trained}", *data, "--replicates=0", f"--out={model.parent}",
-             f"--fit-rules={model}", environment=environment)
-        scaled.unlink()
-        trained.unlink()
+    start_option = "--forecast"
+
+    @property
+    def trainer(self) -> str:
+        return program("train-detector")
 
 
 def epochs_of(minutes: float) -> int:
@@ -82,16 +66,18 @@ def epochs_of(minutes: float) -> int:
     return max(round(6 * math.sqrt(30 / minutes)), 1)
 
 
-def tuned_classifier(start: Path, minutes: float) -> Recipe:
+def tuned_classifier(start: Path, minutes: float, device: Device) -> Recipe:
     """The report rules stay, since a fit to few runs trades false incidents for diagnoses."""
     windows = round(50_000 * min(minutes / 60, 4))
-    return Recipe(start, ("--all-layers", *OF_CLASSIFIER, f"--epochs={epochs_of(minutes)}",
-                          f"--windows-per-epoch={windows}", "--learning-rate=0.002"))
+    return Recipe(start, ("--all-layers", "--known=labels", "--weights-only", "--all-windows", INPUT_NOISE,
+                          f"--epochs={epochs_of(minutes)}", f"--windows-per-epoch={windows}",
+                          "--learning-rate=0.002"), device)
 
 
-def new_classifier(with_forecast: Path, minutes: float) -> Recipe:
-    return NewClassifier(with_forecast, ("--from-scratch", *OF_CLASSIFIER, "--learning-rate=0.003",
-                                         f"--epochs={LONGER_FROM_SCRATCH * epochs_of(minutes)}"))
+def new_classifier(with_forecast: Path, minutes: float, device: Device) -> Recipe:
+    """A few minutes have too few faults to hold any out."""
+    return NewClassifier(with_forecast, (*NETWORK, "--validation-share=0", INPUT_NOISE, "--learning-rate=0.003",
+                                         f"--epochs={LONGER_FROM_SCRATCH * epochs_of(minutes)}"), device)
 
 
 def new_forecast(with_classifier: Path) -> Recipe:
@@ -101,5 +87,5 @@ def new_forecast(with_classifier: Path) -> Recipe:
 def halfway_back(tuned: Path, original: Path) -> Path:
     """The model whose classifier has the mean of the fine-tuned and the original weights."""
     model = tuned.with_stem(f"{tuned.stem}-halfway")
-    call("adapt-detector", f"--model={tuned}", f"--average-with={original}", f"--out={model}")
+    call(program("adapt-detector"), f"--model={tuned}", f"--average-with={original}", f"--out={model}")
     return model

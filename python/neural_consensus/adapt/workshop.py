@@ -107,7 +107,8 @@ class Workshop:
         for recipe in recipes:
             # The files of runs come and go, so their places stand for them.
             files = [f"--model={recipe.start}", *([] if jobs else data)]
-            key = self.runner.place_of(files, " ".join([recipe.trainer, seed, *recipe.options, *data])).name
+            words = [recipe.trainer, recipe.device.name, seed, *recipe.options, *data]
+            key = self.runner.place_of(files, " ".join(words)).name
             models.append(self.runner.folder / "models" / f"{part}-{key}{recipe.suffix}")
         missing = {model: recipe for model, recipe in zip(models, recipes)
                    if not (model.exists() and self.runner.may_reuse(model.with_suffix("")))}

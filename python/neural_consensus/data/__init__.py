@@ -16,43 +16,29 @@ from pathlib import Path
 
 import numpy as np
 
+from neural_consensus.data.clusters import Cluster, cluster_of
 from neural_consensus.data.readers import NO_LABEL, Rows, Truth, sources_in
+from neural_consensus.data.stretches import ends_window, is_late
 from neural_consensus.data.windows import Data, Windows
-from neural_consensus.model_host import CLASSES
+from neural_consensus.model_host import CAUSES, CLASSES
 
-__all__ = ["CLASSES", "Data", "Windows", "load"]
-
-LASTING = [CLASSES.index("crashed"), CLASSES.index("partitioned")]
-COUNTED_NS = 5_000_000_000  # of each crash or partition
-
-
-def first_of_stretch(begins: np.ndarray) -> np.ndarray:
-    """For each place, the last one up to it at which a stretch begins."""
-    return np.maximum.accumulate(np.where(begins, np.arange(len(begins)), 0))
-
-
-def changes(values: np.ndarray) -> np.ndarray:
-    return np.diff(values, prepend=values[:1]) != 0
+__all__ = ["CAUSES", "CLASSES", "Cluster", "Data", "Windows", "load"]
 
 
 def ends_of_windows(truth: Truth, ticks: int, all_windows: bool) -> np.ndarray:
     """The rows at which a window to train on ends. They are ordered by pair and time."""
-    is_new_pair = changes(truth.observer) | changes(truth.target)
     steps = np.diff(truth.time_ns, prepend=truth.time_ns[:1])
-    tick_ns = np.median(steps) if len(steps) else 0
-    rows_before = np.arange(len(steps)) - first_of_stretch(is_new_pair | (steps > 1.5 * tick_ns))
-    is_telling = (truth.grace == 0) & (truth.natural_silence == 0)
-    counts = is_telling & (rows_before >= ticks - 1) & (truth.weight > 0)
+    is_whole = ends_window(truth.observer, truth.target, truth.time_ns, ticks, np.median(steps) if len(steps) else 0)
+    counts = is_whole & (truth.grace == 0) & (truth.natural_silence == 0) & (truth.weight > 0)
     # A stretch with one label outlasts the observer's own outages.
     known = np.flatnonzero(truth.label != NO_LABEL)
-    labels, times = truth.label[known], truth.time_ns[known]
-    begins = changes(truth.observer[known]) | changes(truth.target[known]) | changes(labels)
-    is_late = np.isin(labels, LASTING) & (times - times[first_of_stretch(begins)] >= COUNTED_NS)
-    return known[counts[known] & (all_windows | ((truth.identifiable[known] == 1) & ~is_late))]
+    late = is_late(truth.observer[known], truth.target[known], truth.time_ns[known], truth.label[known])
+    return known[counts[known] & (all_windows | ((truth.identifiable[known] == 1) & ~late))]
 
 
 def load(*paths: str | os.PathLike[str], features: Sequence[str] | None = None, window: int | None = None,
-         all_windows: bool = False, splits: Sequence[str] = ("train", "validation")) -> Data:
+         all_windows: bool = False, splits: Sequence[str] = ("train", "validation"),
+         clusters: bool = False) -> Data | list[Cluster]:
     """Reads runs with --observations, or shards of the corpus.
 
     paths:       each is a run, a shard, or a folder of either
@@ -61,6 +47,7 @@ def load(*paths: str | os.PathLike[str], features: Sequence[str] | None = None, 
     all_windows: also faults that these features cannot identify, and crashes and partitions after their
                  first 5 s, as with train-detector --all-windows
     splits:      those of the corpus that are read
+    clusters:    gives each run whole, as a Cluster, in place of the windows of single pairs
 
     No window reaches across a gap, or ends without a label, in a grace period or in a natural silence.
     Wrong arguments and files raise a ValueError.
@@ -69,10 +56,14 @@ def load(*paths: str | os.PathLike[str], features: Sequence[str] | None = None, 
         raise ValueError(f"window is {window!r}: expected a whole number of ticks, 1 to 1000")
     if features is not None and (isinstance(features, str) or len(features) == 0):
         raise ValueError(f"features is {features!r}: expected a list of columns of observations.csv")
+    if clusters and window is not None:
+        raise ValueError("clusters are whole runs: expected no window beside them")
     sources = [source for path in paths for source in sources_in(Path(path), splits)]
     if not sources:
         raise ValueError("expected the path of a run, of a shard, or of a folder of either")
     rows = Rows(sources[0].names if features is None else features)
+    if clusters:
+        return [cluster_of(source, rows.features) for source in sources]
     ticks, pieces = window or 1, []
     for run, source in enumerate(sources):
         first = len(rows.values)

@@ -4,7 +4,9 @@
 from __future__ import annotations
 
 import array
+import csv
 import itertools
+import math
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -30,6 +32,14 @@ class Truth(NamedTuple):
     identifiable: np.ndarray
     natural_silence: np.ndarray
     weight: np.ndarray
+
+
+class Fault(NamedTuple):
+    start_s: float
+    end_s: float  # infinite if it never ends
+    kind: str
+    target: str
+    detail: str
 
 
 class Rows:
@@ -69,6 +79,13 @@ class RunFolder:
         self.path = path
         with (path / "observations.csv").open() as file:
             self.names = file.readline().strip().split(",")[len(KEYS):]
+
+    def faults(self) -> list[Fault]:
+        if not (self.path / "faults.csv").is_file():
+            raise ValueError(f"{self.path}: expected the faults.csv of this run")
+        with (self.path / "faults.csv").open() as file:
+            return [Fault(float(row["start_s"]), float(row["end_s"] or math.inf), row["kind"], row["target"],
+                          row["detail"]) for row in csv.DictReader(file)]
 
     def read(self, rows: Rows) -> Truth:
         columns = [len(KEYS) + column for column in columns_of(rows.features, self.names, self.path)]
@@ -125,6 +142,16 @@ class Shard:
             return h5py.File(self.path, "r")
         except OSError as error:
             raise ValueError(f"{self.path}: expected a shard of the corpus: {error}") from None
+
+    def faults(self) -> list[Fault]:
+        import h5py
+
+        with self._opened() as file:
+            table = file["faults"]
+            kinds = {code: name for name, code in (h5py.check_enum_dtype(table["kind"].dtype) or {}).items()}
+            columns = (table[name][()] for name in ("start_ns", "end_ns", "kind", "target", "detail"))
+            return [Fault(start / 1e9, math.inf if end < 0 else end / 1e9, kinds[kind], target.decode(),
+                          detail.decode()) for start, end, kind, target, detail in zip(*columns)]
 
     def read(self, rows: Rows) -> Truth:
         columns = columns_of(rows.features, self.names, self.path)

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from neural_consensus.adapt import options as of_adapt
+from neural_consensus.adapt.device import Device, device_of
 from neural_consensus.adapt.parts import CLASSIFIER, FORECAST, Classifier, Forecast
 from neural_consensus.adapt.python_file import is_python
 from neural_consensus.adapt.recipes import PROFILE
@@ -56,6 +57,8 @@ def parse(words: Sequence[str] | None = None) -> argparse.Namespace:
     if given.recording and given.part == CLASSIFIER:
         options.error("argument --recording: expected with --part=forecast; for the classifier, give "
                       "--topology=radios:FILE")
+    if given.device != "cpu" and given.part == FORECAST:
+        options.error("argument --device: the forecast trains on the processor: expected --part=classifier")
     if "," in str(given.out):
         options.error("argument --out: expected no comma, which ends a key of --detector")
     given.topology += given.recording
@@ -87,18 +90,18 @@ def file_of(model: str, case: Case, given: argparse.Namespace) -> Path:
     if given.part == FORECAST and is_python(Path(model)):
         stop(f"--from: {model} has no forecast: expected --part=classifier")
     summary = of_adapt.summary_of(case, given, of_adapt.detector_of(model))
-    return of_adapt.trainable(of_adapt.model_in(summary, given.simulator), "--from")
+    return of_adapt.trainable(of_adapt.model_in(summary, given.simulator), "--from", given.device)
 
 
 def network_of(case: Case, summary: dict[str, Any], minutes: float, pretrained: Path,
-               given: argparse.Namespace, runner: Runner) -> Network:
+               given: argparse.Namespace, runner: Runner, device: Device) -> Network:
     """`minutes` are the most that it is trained on."""
     comparison = Comparison(cases=(case,), detectors={}, seeds=range(0), warm_up_s=given.warm_up,
                             duration_s=given.duration, faults=of_compare.faults_of(given))
     workshop = Workshop(pretrained, "neural", comparison, {case.name: int(summary["options"]["nodes"])},
                         minutes, runner)
     if given.part == CLASSIFIER:
-        return Classifier(workshop, baselines=[ALERT_RULES])
+        return Classifier(workshop, baselines=[ALERT_RULES], device=device)
     if not of_adapt.is_measured(summary):
         return Forecast(workshop)
     if (beats := of_adapt.heartbeats_behind((case,))) is None:
@@ -111,6 +114,7 @@ def network_of(case: Case, summary: dict[str, Any], minutes: float, pretrained: 
 
 def experiment_of(given: argparse.Namespace) -> tuple[Experiment, list[str]]:
     """With a sentence for each target on whether the pretrained model knows it."""
+    device = device_of(given, needs_libtorch=True)
     targets = of_compare.cases_of(given)
     named = list(sources_in(given, targets))
     networks = [source for source in named if isinstance(source, Case)]
@@ -133,7 +137,7 @@ def experiment_of(given: argparse.Namespace) -> tuple[Experiment, list[str]]:
     runner = Runner(given.out, given.simulator, given)
 
     def network(case: Case, minutes: float) -> Network:
-        return network_of(case, summaries[case.name], minutes, pretrained, given, runner)
+        return network_of(case, summaries[case.name], minutes, pretrained, given, runner, device)
 
     sources: dict[str, Path | Network] = {PRETRAINED: pretrained}
     for source in named:

@@ -26,10 +26,16 @@ is: --out runs it with the weights in the folder FILE.weights.
 Recordings and files of pauses are split by time: half trains, a quarter chooses, and a quarter tests.
 Runs with faults always have random ones, beside any of your own. The runs that judge the classifier last
 twice the --duration without faults, and three times as long with them.
-With --slurm, fine-tuning and replays stay on this machine.
+With --slurm, replays and trainings on the processor stay on this machine.
 All other options are those of consensus-scenario. Complete steps are kept, so call it again after an
 interruption. Exit status: 0 also if the model stays as it was, 1 if runs failed, 2 for an error in the
 options, 130 after an interruption."""
+
+
+def add_device(options: Options) -> None:
+    options.add_argument("--device", choices=("cpu", "cuda"), default="cpu",
+                         help="where classifiers train (default: cpu); with --slurm and cuda, each training "
+                              "is a job that asks for a GPU")
 
 
 def parser() -> Options:
@@ -48,6 +54,7 @@ def parser() -> Options:
     add("--quick", action="store_true",
         help="fine-tune only the classifier, and test it once; the defaults are then --minutes=30 --runs=3")
     add("--work", type=Path, default="results/adapt", metavar="DIR", help="for runs (default: results/adapt)")
+    add_device(options)
     add_run_options(options)
     options.set_defaults(question=[])
     return options

@@ -4,6 +4,7 @@
 from pathlib import Path
 
 from neural_consensus.importers.options import Options
+from neural_consensus.usage.adapt import add_device
 from neural_consensus.usage.compare import add_run_options
 
 HELP = """\
@@ -27,7 +28,8 @@ It writes to --out:
 A model in Python needs the methods fit(), save() and load() (doc/how-to/own-model.md).
 Of recordings and files of pauses, the first half trains and the last quarter tests. A classifier is tested
 for twice the --duration without faults, and for three times as long with random ones. The training data take
-up to 1 GB, and are removed as soon as they are used. With --slurm, training and replays stay on this machine.
+up to 1 GB, and are removed as soon as they are used.
+With --slurm, replays and trainings on the processor stay on this machine.
 All other options are those of consensus-scenario, and apply to sources and targets alike. Complete steps are
 kept, so call it again after an interruption. Exit status: 0, 1 if runs failed, 2 for an error in the
 options, 130 after an interruption."""
@@ -53,5 +55,6 @@ def parser() -> Options:
     add("--quick", action="store_true", help="a first look: the defaults are then --minutes=2,8 --runs=1")
     options.add_format()
     add("--out", type=Path, default="results/transfer", metavar="DIR", help="default: results/transfer")
+    add_device(options)
     add_run_options(options, duration_min=10)
     return options

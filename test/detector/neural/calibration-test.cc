@@ -1,6 +1,5 @@
-#include "fake-window-model.h"
 #include "model/detector/learning/calibrate.h"
-#include "model/detector/neural/window-scorer.h"
+#include "model/detector/neural/batch-scorer.h"
 #include "synthetic-runs.h"
 
 #include <gtest/gtest.h>
@@ -15,45 +14,34 @@ namespace
 constexpr auto SLOW = static_cast<std::size_t>(FailureClass::SLOW);
 
 /** Takes the first feature of a row for the chance that its peer is slow. */
-class Parrot : public FakeWindowModel
+class Parrot : public BatchScorer
 {
   public:
     Parrot()
-        : FakeWindowModel(1)
+        : BatchScorer(FeatureNames())
     {
     }
 
-    void Classify(const float* windows, std::size_t count, Scores* scores) override
+    std::vector<Scores> ScoreBatch(const FeatureBatch& batch) override
     {
-        for (std::size_t i = 0; i < count; ++i)
+        std::vector<Scores> scores(batch.peers);
+        for (std::size_t i = 0; i < batch.peers; ++i)
         {
-            const float slow = windows[i * CORE_FEATURES];
-            scores[i] = {};
-            scores[i].probability[0] = 1 - slow;
-            scores[i].probability[SLOW] = slow;
+            scores[i].probability[0] = 1 - batch.Latest(i, 0);
+            scores[i].probability[SLOW] = batch.Latest(i, 0);
         }
+        return scores;
     }
 };
 
-/**
- * A minute of two peers.
- * @param accused ticks, from the 100th on, at which the healthy one looks slow
- * @param otherIsSlow at these ticks, and labelled so
- * @return the evidence that it then takes to call a healthy peer slow ten times an hour
- */
-double
-ThresholdAfter(std::size_t accused, bool otherIsSlow)
+/** @return the rules after a healthy minute, in which the peer looks slow for so many ticks */
+ReportRules
+RulesAfter(std::size_t accused)
 {
-    const auto isAccused = [accused](std::size_t i) { return i >= 100 && i < 100 + accused; };
-    std::vector<SyntheticRow> rows = MakePair(1, 2, 10, 600, [&](SyntheticRow& row, std::size_t i) {
-        row.features[0] = isAccused(i) ? 0.9F : 0.001F;
-    });
-    const std::vector<SyntheticRow> other =
-        MakePair(1, 3, 10, 600, [&](SyntheticRow& row, std::size_t i) {
-            row.features[0] = 0.001F;
-            row.label = otherIsSlow && isAccused(i) ? "slow" : "healthy";
+    const std::vector<SyntheticRow> rows =
+        MakePair(1, 2, 10, 600, [&](SyntheticRow& row, std::size_t i) {
+            row.features[0] = i >= 100 && i < 100 + accused ? 0.9F : 0.001F;
         });
-    rows.insert(rows.end(), other.begin(), other.end());
     const TestFolder folder;
     WriteRun(folder.Path("run"), rows);
     const WindowDataset dataset = ReadRuns(folder.Path("run"), 1);
@@ -61,17 +49,19 @@ ThresholdAfter(std::size_t accused, bool otherIsSlow)
     data.dataset = &dataset;
     data.validation.resize(dataset.Windows().size());
     std::iota(data.validation.begin(), data.validation.end(), 0);
-    WindowScorer scorer(std::make_unique<Parrot>());
+    Parrot scorer;
     Calibration calibration;
-    CalibrateHealthy(scorer, data, calibration);
-    return calibration.alarmRates[SLOW].ThresholdFor(10);
+    Recalibrate(scorer, data, Known::HEALTHY, calibration);
+    return calibration.reportRules;
 }
 
 } // namespace
 
-TEST(NeuralCalibration, FaultsElsewhereDoNotRaiseTheThreshold)
+TEST(NeuralCalibration, HealthyRunsRaiseAThresholdJustAboveTheirWrongReports)
 {
-    const double quiet = ThresholdAfter(0, false);
-    EXPECT_GT(ThresholdAfter(5, false), quiet + 1) << "healthy peers that look slow do";
-    EXPECT_NEAR(ThresholdAfter(5, true), quiet, 1) << "but not while another one is slow";
+    // Odds of 9 to 1 are 1.2 nats above the level at which evidence begins.
+    EXPECT_EQ(RulesAfter(4)[SLOW].threshold, DEFAULT_REPORT_RULES[SLOW].threshold);
+    EXPECT_EQ(RulesAfter(8)[SLOW].threshold, 10);
+    EXPECT_EQ(RulesAfter(8)[2].threshold, DEFAULT_REPORT_RULES[2].threshold);
+    EXPECT_EQ(RulesAfter(100)[SLOW].threshold, HIGHEST_REPORT_THRESHOLD) << "or it would go blind";
 }

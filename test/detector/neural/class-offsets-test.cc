@@ -1,3 +1,4 @@
+#include "model/detector/learning/naming-offsets.h"
 #include "model/detector/neural/class-offsets.h"
 
 #include <cmath>

@@ -27,7 +27,7 @@ Example()
         scale[i] = 1.0F / static_cast<float>(i + 3);
     }
     model.normaliser = Normaliser(mean, scale);
-    model.calibration.alarmRates[2] = {1.5, 0.25};
+    model.calibration.reportRules[2] = {1.5, 0.25, -1, 3};
     model.calibration.classShares = {0.5, 0.1, 0.1, 0.1, 0.1, 0.1};
     model.calibration.classOffsets = {0, -0.1F, 0.2F, -3, 4, -5.5F};
     model.calibration.anomalyThreshold = 1.0 / 3.0;
@@ -67,8 +67,8 @@ TEST(NeuralModelFile, GivesBackAllThatWasWritten)
     EXPECT_EQ(read.normaliser.Scale(), model.normaliser.Scale());
     EXPECT_EQ(read.calibration.classShares, model.calibration.classShares);
     EXPECT_EQ(read.calibration.classOffsets, model.calibration.classOffsets);
-    EXPECT_EQ(read.calibration.alarmRates[2].intercept, 1.5);
-    EXPECT_EQ(read.calibration.alarmRates[2].slope, 0.25);
+    EXPECT_EQ(read.calibration.reportRules[2].begin, 1.5);
+    EXPECT_EQ(read.calibration.reportRules[2].threshold, 0.25);
     EXPECT_EQ(read.calibration.anomalyThreshold, model.calibration.anomalyThreshold);
     EXPECT_EQ(read.seed, model.seed);
     EXPECT_EQ(read.bestEpoch, model.bestEpoch);
@@ -113,7 +113,7 @@ TEST(NeuralModelFile, BeginsWithItsMagicAndVersion)
 {
     const std::string bytes = EncodeModelFile(Example());
     EXPECT_EQ(bytes.substr(0, 11), "NCMODEL\r\n\x1a\n");
-    EXPECT_EQ(bytes[11], '\x08');
+    EXPECT_EQ(bytes[11], 10);
 }
 
 TEST(NeuralModelFile, IsRefusedWhereItIsTruncatedAtAnyByte)
@@ -162,7 +162,7 @@ TEST(NeuralModelFile, SaysWhichVersionItExpects)
 {
     std::string bytes = EncodeModelFile(Example());
     bytes[11] = '\x01';
-    EXPECT_NE(DecodeError(bytes).find("version 1, expected 3 to 9"), std::string::npos);
+    EXPECT_NE(DecodeError(bytes).find("version 1, expected 3 to 10"), std::string::npos);
 }
 
 TEST(NeuralModelFile, SaysThatAForeignFileIsNoModel)
@@ -192,7 +192,7 @@ TEST(NeuralModelFile, IsRefusedWhereItsContentMakesNoSense)
          })},
         {"shares", errorOf([](auto& m) { m.calibration.classShares[2] = 0; })},
         {"offsets", errorOf([](auto& m) { m.calibration.classOffsets[2] = std::nanf(""); })},
-        {"slope", errorOf([](auto& m) { m.calibration.alarmRates[2].slope = 0; })},
+        {"threshold", errorOf([](auto& m) { m.calibration.reportRules[2].threshold = 0; })},
         {"weights",
          errorOf([](auto& m) { m.tensors[0].values[1] = std::numeric_limits<float>::infinity(); })},
         {"twice", errorOf([](auto& m) { m.tensors[1].name = "first"; })},
@@ -216,4 +216,29 @@ TEST(NeuralModelFile, SaysThatAFileCannotBeRead)
         EXPECT_NE(error.find(path), std::string::npos) << error;
         EXPECT_NE(error.find("train-detector"), std::string::npos) << error;
     }
+}
+
+TEST(NeuralModelFile, RatesOfFalseAlarmsBecomeReportRules)
+{
+    const ReportRules rules = ReadModelFile("models/witness.ncm").calibration.reportRules;
+    EXPECT_NEAR(rules[3].threshold, (-1.7029 - std::log(0.05)) / 0.4802, 0.01);
+    EXPECT_EQ(rules[5].threshold, HIGHEST_REPORT_THRESHOLD);
+    EXPECT_EQ(rules[5].memory, HIGHEST_REPORT_THRESHOLD + 4);
+}
+
+TEST(NeuralModelFile, TheDefaultRulesAreThoseOfThePretrainedClassifier)
+{
+    StoredModel model = ReadModelFile("models/vitals.ncm");
+    const std::string pretrained = EncodeModelFile(model);
+    model.calibration.reportRules = DEFAULT_REPORT_RULES;
+    EXPECT_TRUE(EncodeModelFile(model) == pretrained);
+}
+
+TEST(NeuralModelFile, ChosenRulesReplaceOnlyThoseOfTheirClasses)
+{
+    const std::string rule = R"({"begin": 2, "threshold": 9, "end": 0, "memory": 3})";
+    const ReportRules rules = ParseReportRules(R"({"slow": )" + rule + "}");
+    EXPECT_EQ(rules[5].threshold, 9);
+    EXPECT_EQ(rules[4].threshold, DEFAULT_REPORT_RULES[4].threshold);
+    EXPECT_THROW(ParseReportRules(R"({"slw": )" + rule + "}"), std::invalid_argument);
 }

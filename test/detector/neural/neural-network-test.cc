@@ -6,6 +6,7 @@
 #include "model/detector/neural/model-config.h"
 #include "model/detector/neural/model-file.h"
 #include "model/detector/neural/neural-backend.h"
+#include "model/detector/neural/scorer-factory.h"
 #include "synthetic-runs.h"
 
 #include <algorithm>
@@ -42,9 +43,9 @@ class NeuralNetwork : public ::testing::Test
         return s_folder->Path(name);
     }
 
-    static std::unique_ptr<Model> LoadTrained()
+    static std::unique_ptr<PeerScorer> LoadTrained()
     {
-        return LoadModel(Path("model"), "cpu");
+        return LoadScorer(Path("model"), "cpu");
     }
 
     static WindowDataset Dataset()
@@ -77,19 +78,17 @@ Concatenate(const WindowDataset& dataset, std::size_t count)
 }
 
 std::vector<Scores>
-ScoreAll(Model& model, const WindowDataset& dataset)
+ScoreAll(PeerScorer& model, const WindowDataset& dataset)
 {
     const std::size_t count = dataset.Windows().size();
     const auto features = Concatenate(dataset, count);
-    std::vector<Scores> scores(count);
-    model.Forward(features.data(), count, scores.data());
-    return scores;
+    return ScoreEach(model, features.data(), count);
 }
 
 std::string
 LoadError(const std::string& path)
 {
-    return ErrorOf([&] { LoadModel(path, "cpu"); });
+    return ErrorOf([&] { LoadScorer(path, "cpu"); });
 }
 
 /** Counts what it is told. */
@@ -192,12 +191,12 @@ TEST_F(NeuralNetwork, ScoresABatchAsOneByOne)
     const WindowDataset dataset = Dataset();
     const auto features = Concatenate(dataset, COUNT);
     const auto model = LoadTrained();
-    std::vector<Scores> together(COUNT);
-    model->Forward(features.data(), COUNT, together.data());
+    std::vector<Scores> together = ScoreEach(*model, features.data(), COUNT);
     for (std::size_t i = 0; i < COUNT; ++i)
     {
-        Scores alone;
-        model->Forward(features.data() + i * model->WindowLength() * CORE_FEATURES, 1, &alone);
+        const Scores alone =
+            ScoreEach(*model, features.data() + i * model->Config().window * CORE_FEATURES, 1)
+                .front();
         EXPECT_NEAR(alone.anomaly, together[i].anomaly, 1e-4F * (1 + alone.anomaly));
         for (std::size_t c = 0; c < CLASS_COUNT; ++c)
         {
@@ -217,8 +216,7 @@ TEST_F(NeuralNetwork, ScoresBatchesBeyondItsLargestInTheSameOrder)
         many.insert(many.end(), features.begin(), features.end());
     }
     const auto model = LoadTrained();
-    std::vector<Scores> scores(COUNT);
-    model->Forward(many.data(), COUNT, scores.data());
+    std::vector<Scores> scores = ScoreEach(*model, many.data(), COUNT);
     for (std::size_t i = 103; i < COUNT; ++i)
     {
         EXPECT_NEAR(scores[i].anomaly, scores[i % 103].anomaly, 1e-4F * (1 + scores[i].anomaly));
@@ -230,10 +228,8 @@ TEST_F(NeuralNetwork, ClassifiesWithoutTheDecoderAsWithIt)
     const WindowDataset dataset = Dataset();
     const auto features = Concatenate(dataset, 20);
     const auto model = LoadTrained();
-    std::vector<Scores> full(20);
-    std::vector<Scores> classes(20);
-    model->Forward(features.data(), 20, full.data());
-    model->Classify(features.data(), 20, classes.data());
+    const auto full = ScoreEach(*model, features.data(), 20);
+    const auto classes = ScoreEach(*model, features.data(), 20, PeerScorer::Wanted::CLASSES);
     for (std::size_t i = 0; i < 20; ++i)
     {
         EXPECT_EQ(full[i].probability, classes[i].probability);
@@ -246,9 +242,8 @@ TEST_F(NeuralNetwork, StaysFiniteOnTheLargestFeatures)
     for (const float extreme :
          {std::numeric_limits<float>::max(), std::numeric_limits<float>::lowest(), 0.0F})
     {
-        const std::vector<float> window(model->WindowLength() * CORE_FEATURES, extreme);
-        Scores scores;
-        model->Forward(window.data(), 1, &scores);
+        const std::vector<float> window(model->Config().window * CORE_FEATURES, extreme);
+        const Scores scores = ScoreEach(*model, window.data(), 1).front();
         EXPECT_TRUE(std::isfinite(scores.anomaly));
         EXPECT_TRUE(std::isfinite(scores.probability[0]));
     }
@@ -259,9 +254,7 @@ TEST_F(NeuralNetwork, AModelFileAloneGivesIdenticalScores)
     const WindowDataset dataset = Dataset();
     const auto features = Concatenate(dataset, 30);
     const auto score = [&](const std::string& path) {
-        std::vector<Scores> scores(30);
-        LoadModel(path, "cpu")->Forward(features.data(), 30, scores.data());
-        return scores;
+        return ScoreEach(*LoadScorer(path, "cpu"), features.data(), 30);
     };
     // Read and written again, so that nothing is lost on the way.
     WriteFile(Path("copy"), EncodeModelFile(ReadModelFile(Path("model"))));
@@ -278,7 +271,7 @@ TEST_F(NeuralNetwork, AModelFileAloneGivesIdenticalScores)
 TEST_F(NeuralNetwork, SaysWhatItWasTrainedWith)
 {
     const auto model = LoadTrained();
-    EXPECT_EQ(model->WindowLength(), SmallModel().window);
+    EXPECT_EQ(model->Config().window, SmallModel().window);
     EXPECT_TRUE(model->Config() == SmallModel());
     EXPECT_GT(model->GetCalibration().anomalyThreshold, 0.0);
     EXPECT_EQ(model->GetCalibration().anomalyThreshold, s_report.anomalyThreshold);
@@ -351,7 +344,7 @@ TEST_F(NeuralNetwork, NeedsHealthyWindowsToLearnFrom)
 
 TEST_F(NeuralNetwork, RefusesADeviceThatIsNotThere)
 {
-    EXPECT_NE(ErrorOf([&] { LoadModel(Path("model"), "abacus"); }).find("cpu or cuda"),
+    EXPECT_NE(ErrorOf([&] { LoadScorer(Path("model"), "abacus"); }).find("cpu or cuda"),
               std::string::npos);
 }
 

@@ -212,14 +212,13 @@ TEST(NeuralReference, TheNetworkGivesTheScoresOfPlainLoops)
 
         const StoredModel stored = ReadModelFile(folder.Path("model"));
         const Reference reference(stored);
-        const auto model = LoadModel(folder.Path("model"), "cpu");
+        const auto model = LoadScorer(folder.Path("model"), "cpu");
         const WindowDataset dataset = ReadRuns(folder.Path("runs"), config.window);
         for (std::size_t i = 0; i < dataset.Windows().size(); i += 7)
         {
             const float* window = dataset.Features(dataset.Windows()[i]);
             const Scores expected = reference.Score(window);
-            Scores scores;
-            model->Forward(window, 1, &scores);
+            const Scores scores = ScoreEach(*model, window, 1).front();
             EXPECT_NEAR(scores.anomaly, expected.anomaly, 1e-5 * (1 + expected.anomaly));
             for (std::size_t c = 0; c < CLASS_COUNT; ++c)
             {

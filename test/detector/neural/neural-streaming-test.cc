@@ -165,10 +165,8 @@ TEST_F(NeuralStreaming, BeginsAnewWhenItForgets)
     {
         for (std::size_t row = 0; row < SmallStreamingModel().window; ++row)
         {
-            EXPECT_FALSE(m_scorer->IsReady(0));
             m_scorer->Take({0}, m_dataset.Row(0, row));
         }
-        EXPECT_TRUE(m_scorer->IsReady(0));
         scores.push_back(ScoreOf(0));
         m_scorer->Forget(0);
     }
@@ -187,12 +185,6 @@ TEST_F(NeuralStreaming, SameSeedGivesTheSameBytesAndAnotherSeedOthers)
     }
     EXPECT_TRUE(bytes[0] == bytes[1]);
     EXPECT_FALSE(bytes[0] == bytes[2]);
-}
-
-TEST_F(NeuralStreaming, IsNotAskedForWindows)
-{
-    const std::string error = ErrorOf([] { LoadModel(s_folder->Path("model"), "cpu"); });
-    EXPECT_NE(error.find("expected one that sees windows"), std::string::npos) << error;
 }
 
 TEST_F(NeuralStreaming, RefusesADeviceThatNoModelRunsOn)

@@ -29,7 +29,7 @@ Calibration
 RulesBeforeFit()
 {
     Calibration calibration;
-    calibration.reportRules.emplace().fill({1, 3, 0, 2});
+    calibration.reportRules.fill({1, 3, 0, 2});
     return calibration;
 }
 
@@ -131,7 +131,7 @@ TEST(ReportFit, KnowsWhenAResourceRunsOutAlsoForAModelWithFewerFeatures)
         options.features.resize(count);
         WindowDataset dataset(options);
         dataset.AddRun(run);
-        const ReportRules rules = CalibrateRules(dataset, scores, {}, 0).reportRules.value();
+        const ReportRules rules = CalibrateRules(dataset, scores, {}, 0).reportRules;
         EXPECT_LT(rules[static_cast<std::size_t>(FailureClass::PRE_FAILURE)].begin, 0) << count;
     }
 }

@@ -229,4 +229,23 @@ ErrorOf(const std::function<void()>& work)
     return {};
 }
 
+std::vector<Scores>
+ScoreEach(PeerScorer& model, const float* windows, std::size_t count, PeerScorer::Wanted wanted)
+{
+    const std::size_t length = model.Config().window;
+    model.SetPeerCount(count);
+    std::vector<uint32_t> peers;
+    for (uint32_t peer = 0; peer < count; ++peer)
+    {
+        peers.push_back(peer);
+        for (std::size_t row = 0; row < length; ++row)
+        {
+            model.Take({peer}, windows + (peer * length + row) * CORE_FEATURES);
+        }
+    }
+    std::vector<Scores> scores(count);
+    model.Score(peers, wanted, scores.data());
+    return scores;
+}
+
 } // namespace ns3::neural::test

@@ -4,6 +4,7 @@
 #include "model/detector/learning/training.h"
 #include "model/detector/learning/window-dataset.h"
 #include "model/detector/neural/model-config.h"
+#include "model/detector/neural/peer-scorer.h"
 
 #include "ns3/neural-types.h"
 
@@ -79,6 +80,15 @@ std::string ReadFile(const std::string& path);
 
 /** @return the message of the exception that `work` throws; empty where it throws none */
 std::string ErrorOf(const std::function<void()>& work);
+
+/**
+ * Shows a model each window as a peer of its own.
+ * @param windows [count, the model's window, CORE_FEATURES]
+ */
+std::vector<Scores> ScoreEach(PeerScorer& model,
+                              const float* windows,
+                              std::size_t count,
+                              PeerScorer::Wanted wanted = PeerScorer::Wanted::ALL);
 
 } // namespace ns3::neural::test
 

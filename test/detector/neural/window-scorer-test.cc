@@ -1,10 +1,8 @@
-#include "fake-window-model.h"
 #include "model/detector/neural/window-scorer.h"
 
 #include <gtest/gtest.h>
 
 using namespace ns3::neural;
-using namespace ns3::neural::test;
 
 namespace
 {
@@ -13,28 +11,22 @@ constexpr std::size_t LENGTH = 3;
 
 /** Says of a window the first features of its rows as a number, the oldest first: 1, 2, 3 is 123.
  */
-class SpellingModel : public FakeWindowModel
+class SpellingModel : public WindowScorer
 {
   public:
     SpellingModel()
-        : FakeWindowModel(LENGTH)
+        : WindowScorer({.features = {}, .window = LENGTH})
     {
     }
 
-    void Forward(const float* windows, std::size_t count, Scores* scores) override
+    void Forward(const std::vector<uint32_t>& peers,
+                 const float* windows,
+                 Wanted wanted,
+                 Scores* scores) override
     {
-        Classify(windows, count, scores);
-        for (std::size_t i = 0; i < count; ++i)
+        for (std::size_t i = 0; i < peers.size(); ++i)
         {
-            scores[i].anomaly = 1;
-        }
-    }
-
-    void Classify(const float* windows, std::size_t count, Scores* scores) override
-    {
-        for (std::size_t i = 0; i < count; ++i)
-        {
-            scores[i] = {};
+            scores[i] = {.anomaly = wanted == Wanted::ALL ? 1.0F : 0.0F};
             for (std::size_t row = 0; row < LENGTH; ++row, windows += CORE_FEATURES)
             {
                 scores[i].probability[0] = 10 * scores[i].probability[0] + windows[0];
@@ -48,7 +40,6 @@ class NeuralWindowScorer : public ::testing::Test
 {
   protected:
     NeuralWindowScorer()
-        : m_scorer(std::make_unique<SpellingModel>())
     {
         m_scorer.SetPeerCount(2);
     }
@@ -71,7 +62,7 @@ class NeuralWindowScorer : public ::testing::Test
         return scores.probability[0];
     }
 
-    WindowScorer m_scorer;
+    SpellingModel m_scorer;
 };
 
 } // namespace
@@ -102,19 +93,4 @@ TEST_F(NeuralWindowScorer, PeeksWithAnotherLastRowAndForgetsIt)
     EXPECT_EQ(scores.probability[0], 239);
     EXPECT_EQ(scores.anomaly, 0) << "nobody asked for it";
     EXPECT_EQ(Read(0), 234);
-}
-
-TEST_F(NeuralWindowScorer, IsReadyOnceAWindowIsFullAndBeginsAnewWhenItForgets)
-{
-    for (int life = 0; life < 2; ++life)
-    {
-        for (std::size_t row = 0; row < LENGTH; ++row)
-        {
-            EXPECT_FALSE(m_scorer.IsReady(0));
-            m_scorer.Take({0}, Rows({1}).data());
-        }
-        EXPECT_TRUE(m_scorer.IsReady(0));
-        EXPECT_FALSE(m_scorer.IsReady(1));
-        m_scorer.Forget(0);
-    }
 }

@@ -47,7 +47,7 @@ class NeuralInferenceServiceTest : public SimulationTest
         m_service->SetScorer(std::make_unique<neural::FakeModel>(rows, m_record));
         for (Client* client : {&m_a, &m_b})
         {
-            client->first = m_service->AddPeers(*client, 10);
+            client->first = m_service->AddPeers(*client, 1, std::vector<uint32_t>(10, 2));
         }
     }
 

@@ -113,7 +113,7 @@ TEST_F(TrainingRefuses, OptionsOfTrainingThatAreUnknownMissingOrOutOfRange)
         {"--patience=0", "patience"},
         {"--schedule-factor=0", "schedule-factor"},
         {"--schedule-patience=-1", "schedule-patience"},
-        {"--validation-share=0", "validation-share"},
+        {"--validation-share=-0.1", "validation-share"},
         {"--validation-share=1", "validation-share"},
         {"--windows-per-epoch=0", "windows-per-epoch"},
         {"--balanced=2", "balanced"},

@@ -9,7 +9,7 @@ import unittest
 
 import yaml
 
-from neural_consensus.model_header import header_of
+from neural_consensus.model_file import header_of
 from neural_consensus.sweep.figures import rows_of
 from simulating import PROGRAMS, ROOT, Runs
 

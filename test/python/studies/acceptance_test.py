@@ -11,13 +11,12 @@ from pathlib import Path
 import pandas as pd
 import yaml
 
-from neural_consensus.model_header import header_of
+from neural_consensus.model_file import header_of
 from neural_consensus.sweep.runner import Runner
 from workflow.acceptance.goals import verdicts_of
 from workflow.acceptance.runs import COLUMNS, scores_of_trials
 from workflow.acceptance.trials import Trial, long_trials, trials_of_faults
 from workflow.models.recipes import training_of
-from workflow.models.report_rules import with_rules
 from workflow.shared.presets import case_of
 from workflow.shared.shard import sha256_of
 
@@ -37,18 +36,9 @@ class Recipes(unittest.TestCase):
             for part in (pinned["sha256"], training_of(MODELS, name), *MODELS["forecast"]["credits"]):
                 self.assertIn(part, card, name)
 
-    def test_the_files_of_rules_are_those_of_the_models(self):
-        for name in MODELS["report_prices"]:
-            self.assertEqual(json.loads((ROOT / f"models/{name}-rules.json").read_text()),
-                             header_of((ROOT / f"models/{name}.ncm").read_bytes())["report_rules"])
-
-    def test_a_chosen_rule_replaces_only_that_of_its_class(self):
-        model = (ROOT / "models/vitals.ncm").read_bytes()
-        fitted = header_of(model)["report_rules"]
-        chosen = {"slow": {"begin": 0.5, "end": 0.0, "memory": 4.0, "threshold": 9.0}}
-        changed = with_rules(model, chosen)
-        self.assertEqual(header_of(changed)["report_rules"], fitted | chosen)
-        self.assertEqual(with_rules(changed, fitted), model)
+    def test_the_file_of_rules_is_that_of_the_model(self):
+        self.assertEqual(json.loads((ROOT / "models/vitals-rules.json").read_text()),
+                         header_of((ROOT / "models/vitals.ncm").read_bytes())["report_rules"])
 
 
 def verdicts_in(rows):

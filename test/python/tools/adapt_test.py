@@ -22,7 +22,7 @@ from neural_consensus.adapt import card, changes, lone_observer
 from neural_consensus.adapt.adaptation import Outcome
 from neural_consensus.adapt.parts import FORECAST
 from neural_consensus.compare.scoring.forecasts import COSTS
-from neural_consensus.model_header import header_of, tensors_of
+from neural_consensus.model_file import header_of, tensors_of
 
 ROOT = Path(__file__).parents[3]
 PROGRAMS = ROOT / os.environ.get("NC_PROGRAMS", "build/bin")
@@ -221,7 +221,8 @@ class Commands(unittest.TestCase):
         self.assertIn("--known=labels, validated on", self.call(f"{adapt} --model=lstm"))
         said = self.call(f"{adapt} --model=neural --known=healthy")
         self.assertIn("the labels show faults", said)
-        self.assertIn("healthy runs do not calibrate the reports", said)
+        rules = header_of((self.place / "mine.ncm").read_bytes())["report_rules"]
+        self.assertGreater(rules["crashed"]["threshold"], 4, "which is why it warns")
 
     @unittest.skipUnless(HAS_LIBTORCH, "built without LibTorch")
     def test_weights_are_tuned_without_the_rules_and_go_halfway_back(self):

@@ -9,13 +9,19 @@ from neural_consensus.compare.scoring.score import Score, squares_of
 from neural_consensus.compare.scoring.truth import CLASSES, HEALTHY, Truth
 
 
+def f1_terms(matrix: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
+    """The F1 of each class as numerator and denominator, which add up over runs. The matrix counts moments
+    by true and reported class, and may have further axes in front."""
+    return 2 * np.diagonal(matrix, axis1=-2, axis2=-1), matrix.sum(axis=-1) + matrix.sum(axis=-2)
+
+
 def f1_scores(detector: str, truth: Truth, reported: np.ndarray) -> Iterator[Score]:
-    for number, name in enumerate(CLASSES):
-        is_true = truth.labels[truth.is_scored] == number
-        is_reported = reported[truth.is_scored] == number
-        hits = (is_true & is_reported).sum()
-        yield Score(detector, f"f1_{name}", 2 * hits, is_true.sum() + is_reported.sum())
-        yield Score(detector, f"moments_{name}", is_true.sum())
+    size = len(CLASSES) + 1  # the last place is for moments without a report
+    cells = truth.labels[truth.is_scored].astype(int) % size * size + reported[truth.is_scored] % size
+    matrix = np.bincount(cells, minlength=size * size).reshape(size, size)
+    for name, part, whole, moments in zip(CLASSES, *f1_terms(matrix), matrix.sum(axis=1)):
+        yield Score(detector, f"f1_{name}", part, whole)
+        yield Score(detector, f"moments_{name}", moments)
 
 
 def wrong_reports(detector: str, figure: str, truth: Truth, reported: np.ndarray) -> Score:

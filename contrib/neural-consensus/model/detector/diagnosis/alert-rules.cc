@@ -110,7 +110,8 @@ class AlertRules : public PeerScorer
 {
   public:
     AlertRules(const detection::DetectorParameters& keys, std::chrono::nanoseconds tick)
-        : m_tick(tick)
+        : PeerScorer({}),
+          m_tick(tick)
     {
         detection::DetectorParameterReader reader(ALERT_RULES, keys);
         m_missed = reader.Count("missed", TUNED_MISSED, 2, 20);
@@ -127,17 +128,7 @@ class AlertRules : public PeerScorer
         m_config.window = 1;
         m_config.hasCauses = true;
         // An alert is reported exactly while it fires.
-        m_calibration.reportRules.emplace().fill({1, 0.1, 1, 1});
-    }
-
-    const ModelConfig& Config() const override
-    {
-        return m_config;
-    }
-
-    const Calibration& GetCalibration() const override
-    {
-        return m_calibration;
+        m_calibration.reportRules.fill({1, 0.1, 1, 1});
     }
 
     void SetPeerCount(std::size_t peers) override
@@ -148,11 +139,6 @@ class AlertRules : public PeerScorer
     void Forget(uint32_t peer) override
     {
         m_peers.at(peer) = {};
-    }
-
-    bool IsReady(uint32_t /* peer */) const override
-    {
-        return true;
     }
 
     void Take(const std::vector<uint32_t>& peers, const float* rows) override
@@ -175,16 +161,6 @@ class AlertRules : public PeerScorer
         {
             *scores++ = m_peers.at(peer).scores;
         }
-    }
-
-    bool CanPeek() const override
-    {
-        return false;
-    }
-
-    void Peek(const std::vector<uint32_t>&, const float*, Scores*) override
-    {
-        throw std::logic_error("alert rules are evaluated only at ticks");
     }
 
   private:
@@ -273,8 +249,6 @@ class AlertRules : public PeerScorer
     }
 
     std::chrono::nanoseconds m_tick;
-    ModelConfig m_config;
-    Calibration m_calibration;
     float m_missed{0}; //!< heartbeats in a row, after which a peer is silent
     AlertTiming m_lieTiming;
     std::array<Alert, ALERTS.size()> m_alerts{ALERTS};

@@ -17,16 +17,25 @@ constexpr std::size_t NO_FAULT = 0; //!< the class `healthy`
 constexpr auto WARNING = static_cast<std::size_t>(FailureClass::PRE_FAILURE);
 constexpr auto SLOWNESS = static_cast<std::size_t>(FailureClass::SLOW);
 
-/** Evidence beyond the threshold is forgotten, so that a class is given up within a few ticks. */
-constexpr double EVIDENCE_MARGIN = 4;
+/** No tick says more than this: a network that is sure of itself may be wrong all the same. */
+constexpr double MOST_OF_A_TICK = 4;
 
-/** Evidence of one class over another that is already reported: odds of 50 to 1. */
-constexpr double LEAD_TO_REPLACE = 4;
-constexpr double TUNED_LEAD_TO_REPLACE = 1;
+/** Evidence of one class over another that is already reported. */
+constexpr double LEAD_TO_REPLACE = 1;
 
 constexpr int RELAPSE_TICKS = 30;
 constexpr int LONGEST_CAUSE_LEAD = 5; //!< ticks
 constexpr std::chrono::seconds LONG_SUSPICION{1};
+
+/** @return the logarithm of the odds of one class against another, as far as a tick counts */
+double
+LogOdds(const Probabilities& probability, std::size_t one, std::size_t other)
+{
+    constexpr float LEAST = 1e-9F;
+    const double odds =
+        std::log(std::max(probability[one], LEAST)) - std::log(std::max(probability[other], LEAST));
+    return std::clamp(odds, -MOST_OF_A_TICK, MOST_OF_A_TICK);
+}
 
 bool
 IsSilence(std::size_t failureClass)
@@ -38,24 +47,13 @@ IsSilence(std::size_t failureClass)
 } // namespace
 
 ClassReporter::ClassReporter(const Calibration& calibration, double falseAlarms)
-    : m_isTuned(calibration.reportRules.has_value()),
+    : m_rules(calibration.reportRules),
       m_offsets(calibration.namingOffsets)
 {
-    for (std::size_t i = 0; i < CLASS_COUNT; ++i)
+    for (ReportRule& rule : m_rules)
     {
-        ReportRule& rule = m_rules[i];
-        if (calibration.reportRules)
-        {
-            // Tails are heavy, so a tenth of the false alarms takes about twice the evidence.
-            rule = (*calibration.reportRules)[i];
-            rule.threshold *= std::exp2(std::log10(TUNED_FALSE_ALARMS / falseAlarms));
-        }
-        else
-        {
-            rule.threshold =
-                calibration.alarmRates[i].ThresholdFor(falseAlarms / (CLASS_COUNT - 1));
-            rule.memory = rule.threshold + EVIDENCE_MARGIN;
-        }
+        // Tails are heavy, so a tenth of the false alarms takes about twice the evidence.
+        rule.threshold *= std::exp2(std::log10(TUNED_FALSE_ALARMS / falseAlarms));
     }
 }
 
@@ -81,10 +79,10 @@ ClassReporter::ChooseClass(const Probabilities& probability)
 {
     const Probabilities weights = Weigh(probability, m_offsets);
     std::size_t best = NO_FAULT;
-    for (std::size_t i = m_isTuned ? WARNING + 1 : WARNING; i < CLASS_COUNT; ++i)
+    for (std::size_t i = WARNING + 1; i < CLASS_COUNT; ++i)
     {
         // Of a silent peer, `slow` and `healthy` are both unlikely, and their odds mean nothing.
-        const bool isHidden = m_isTuned && IsSilence(m_reported) && !IsSilence(i);
+        const bool isHidden = IsSilence(m_reported) && !IsSilence(i);
         const bool isStillSilent = isHidden && probability[m_reported] > probability[NO_FAULT];
         AddEvidence(i, LogOdds(probability, i, isStillSilent ? m_reported : NO_FAULT));
         if (m_raised[i] && (best == NO_FAULT || weights[i] > weights[best]))
@@ -93,7 +91,7 @@ ClassReporter::ChooseClass(const Probabilities& probability)
         }
     }
     m_lead = best == m_reported ? 0 : m_lead + LogOdds(weights, best, m_reported);
-    if (!m_raised[m_reported] || m_lead >= (m_isTuned ? TUNED_LEAD_TO_REPLACE : LEAD_TO_REPLACE))
+    if (!m_raised[m_reported] || m_lead >= LEAD_TO_REPLACE)
     {
         m_reported = best;
         m_lead = 0;
@@ -104,16 +102,12 @@ void
 ClassReporter::Take(const Scores& scores)
 {
     Probabilities probability = scores.probability;
-    if (m_isTuned)
-    {
-        const float crash = std::exchange(probability[WARNING], 0);
-        AddEvidence(WARNING, LogOdds({1 - crash, crash}, WARNING, NO_FAULT));
-        probability[SLOWNESS] += crash;
-    }
+    const float crash = std::exchange(probability[WARNING], 0);
+    AddEvidence(WARNING, LogOdds({1 - crash, crash}, WARNING, NO_FAULT));
+    probability[SLOWNESS] += crash;
     ChooseClass(probability);
     m_wasSilent = m_reported == NO_FAULT ? m_wasSilent : IsSilence(m_reported);
-    m_relapseTicks =
-        m_isTuned && m_reported != NO_FAULT ? RELAPSE_TICKS : std::max(m_relapseTicks - 1, 0);
+    m_relapseTicks = m_reported != NO_FAULT ? RELAPSE_TICKS : std::max(m_relapseTicks - 1, 0);
     m_causeLead = std::min(m_causeLead + (scores.cause == m_cause ? 1 : -1), LONGEST_CAUSE_LEAD);
     if (m_causeLead <= 0 || m_reported == NO_FAULT)
     {
@@ -128,8 +122,7 @@ ClassReporter::Decide(const Signs& signs) const
     const bool isLongSuspected = signs.suspectedFor >= LONG_SUSPICION;
     if (m_reported != NO_FAULT && !(isLongSuspected && signs.wasLastHeard))
     {
-        const bool warns =
-            m_isTuned && m_reported == SLOWNESS && m_raised[WARNING] && signs.isRunningOut;
+        const bool warns = m_reported == SLOWNESS && m_raised[WARNING] && signs.isRunningOut;
         const auto reported = static_cast<FailureClass>(warns ? WARNING : m_reported);
         return {reported,
                 HasCause(reported) ? m_cause : FailureCause::NONE,

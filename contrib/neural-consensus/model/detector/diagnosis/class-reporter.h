@@ -25,7 +25,7 @@ namespace ns3::neural
  *    observer heard, nothing tells a cut from a crash, and this rule comes first.
  * 3. A peer with a DiskAlarm has a slow disk.
  *
- * With tuned rules, `pre-failure` is a kind of `slow`. It counts for that class, and takes its
+ * `pre-failure` is a kind of `slow`. It counts for that class, and takes its
  * place only by its odds against all other classes, and while a resource runs out. Faults
  * often come in bouts, so a report begins more easily within 3 s of another one. That does not
  * hold for `slow` after a silence, whose lost heartbeats are still in the features.
@@ -68,8 +68,7 @@ class ClassReporter
     void AddEvidence(std::size_t failureClass, double logOdds);
     void ChooseClass(const Probabilities& probability);
 
-    ReportRules m_rules{};
-    bool m_isTuned; //!< whether the model has brought its rules
+    ReportRules m_rules;
     ClassOffsets m_offsets;
     std::array<double, CLASS_COUNT> m_evidence{};
     std::array<bool, CLASS_COUNT> m_raised{}; //!< over its threshold, and not back at 0 yet

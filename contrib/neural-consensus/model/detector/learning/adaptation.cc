@@ -166,26 +166,25 @@ WeightsToGoOn(const Calibration& start, const std::array<double, CLASS_COUNT>& l
 void
 AverageWeights(StoredModel& model, const StoredModel& other)
 {
-    const auto isSameLayer = [](const StoredTensor& a, const StoredTensor& b) {
-        return a.name == b.name && a.shape == b.shape;
+    const auto counterpart = [&other](const StoredTensor& tensor) {
+        return std::ranges::find_if(other.tensors, [&tensor](const StoredTensor& each) {
+            return each.name == tensor.name && each.shape == tensor.shape;
+        });
     };
     if (model.normaliser.Mean() != other.normaliser.Mean() ||
         model.normaliser.Scale() != other.normaliser.Scale() ||
-        !std::equal(model.tensors.begin(),
-                    model.tensors.end(),
-                    other.tensors.begin(),
-                    other.tensors.end(),
-                    isSameLayer))
+        model.tensors.size() != other.tensors.size() ||
+        std::ranges::contains(model.tensors, other.tensors.end(), counterpart))
     {
         throw std::invalid_argument("cannot average these models: expected the same layers and "
                                     "the same scaling of the inputs");
     }
-    for (std::size_t i = 0; i < model.tensors.size(); ++i)
+    for (StoredTensor& tensor : model.tensors)
     {
-        std::vector<float>& weights = model.tensors[i].values;
+        std::vector<float>& weights = tensor.values;
         std::transform(weights.begin(),
                        weights.end(),
-                       other.tensors[i].values.begin(),
+                       counterpart(tensor)->values.begin(),
                        weights.begin(),
                        [](float a, float b) { return (a + b) / 2; });
     }

@@ -19,7 +19,7 @@ struct StoredModel; // model-file.h
 enum class Known : uint8_t
 {
     NOTHING, //!< what is measured: how often each class occurs
-    HEALTHY, //!< that nothing went wrong: rates of false alarms, and what is anomalous
+    HEALTHY, //!< that nothing went wrong: which reports are wrong, and what is anomalous
     LABELS   //!< the class of each peer at each tick: the weights go on learning
 };
 

@@ -2,7 +2,7 @@
 
 #include "model/detector/diagnosis/class-reporter.h"
 #include "model/detector/features/panel-columns.h"
-#include "quiet-moments.h"
+#include "naming-offsets.h"
 #include "report-fit.h"
 #include "training.h"
 #include "window-dataset.h"
@@ -10,7 +10,6 @@
 
 #include <algorithm>
 #include <array>
-#include <chrono>
 #include <cmath>
 #include <map>
 #include <numeric>
@@ -37,46 +36,6 @@ Shift(const Probabilities& probability, const ClassOffsets& offsets)
     return shifted;
 }
 
-/**
- * Lets healthy stretches pass by, as one observer sees them of one peer. Only those in which
- * nothing is wrong elsewhere, either: else the rate would hang on how many faults the runs have.
- */
-AlarmRates
-CountAlarms(const TrainingData& data,
-            const std::vector<Scores>& scores,
-            const ClassOffsets& offsets)
-{
-    const std::vector<LabelledWindow>& windows = data.dataset->Windows();
-    const std::chrono::nanoseconds tick = data.dataset->Tick();
-    const QuietMoments quiet(*data.dataset, std::chrono::seconds(10));
-    AlarmCensus census;
-    AlarmCensus::Stretch stretch;
-    const LabelledWindow* previous = nullptr;
-    for (const uint32_t index : data.validation)
-    {
-        const LabelledWindow& window = windows[index];
-        if (!window.IsHealthy() || !quiet.Contain(window))
-        {
-            continue;
-        }
-        const bool follows = previous != nullptr && previous->run == window.run &&
-                             previous->observer == window.observer &&
-                             previous->target == window.target &&
-                             (window.time - previous->time) * 2 <= tick * 3;
-        if (previous != nullptr && !follows)
-        {
-            census.End(stretch, previous->weight);
-        }
-        census.Add(stretch, Shift(scores[index].probability, offsets), window.weight);
-        previous = &window;
-    }
-    if (previous != nullptr)
-    {
-        census.End(stretch, previous->weight);
-    }
-    return census.Fit(std::chrono::hours(1) / tick);
-}
-
 std::vector<Scores>
 ScoreValidation(PeerScorer& scorer, const TrainingData& data, PeerScorer::Wanted wanted)
 {
@@ -96,10 +55,8 @@ Judge(const TrainingData& data, const std::vector<Scores>& scores)
     return judged;
 }
 
-void
-MeasureHealthy(const TrainingData& data,
-               const std::vector<Scores>& scores,
-               Calibration& calibration)
+double
+AnomalyThresholdOf(const TrainingData& data, const std::vector<Scores>& scores)
 {
     const std::vector<LabelledWindow>& windows = data.dataset->Windows();
     std::vector<WeightedValue> anomalies;
@@ -110,38 +67,7 @@ MeasureHealthy(const TrainingData& data,
             anomalies.push_back({scores[index].anomaly, windows[index].weight});
         }
     }
-    calibration.alarmRates = CountAlarms(data, scores, calibration.classOffsets);
-    calibration.anomalyThreshold = Percentile(anomalies, THRESHOLD_PERCENTILE);
-}
-
-/** Fits them as if each class were as frequent as the model expects. */
-void
-FitOffsets(const TrainingData& data, const std::vector<Scores>& scores, Calibration& calibration)
-{
-    std::vector<JudgedRow> judged = Judge(data, scores);
-    std::array<double, CLASS_COUNT> labelled{};
-    const auto labelOf = [&](std::size_t row) {
-        return static_cast<std::size_t>(data.dataset->Windows()[data.validation[row]].label);
-    };
-    for (std::size_t row = 0; row < judged.size(); ++row)
-    {
-        labelled[labelOf(row)] += judged[row].weight;
-    }
-    for (std::size_t row = 0; row < judged.size(); ++row)
-    {
-        const std::size_t label = labelOf(row);
-        judged[row].weight *= static_cast<float>(calibration.classShares[label] / labelled[label] *
-                                                 static_cast<double>(judged.size()));
-    }
-    if (std::count(labelled.begin(), labelled.end(), 0.0) == 0)
-    {
-        calibration.classOffsets = FitClassOffsets(judged);
-    }
-    const ClassOffsets naming = FitNamingOffsets(judged, calibration.classOffsets);
-    for (std::size_t i = 0; i < CLASS_COUNT; ++i)
-    {
-        calibration.namingOffsets[i] = labelled[i] > 0 ? naming[i] : calibration.namingOffsets[i];
-    }
+    return Percentile(anomalies, THRESHOLD_PERCENTILE);
 }
 
 /** @return whether IsRunningOut() can read such rows; an earlier model has fewer columns behind */
@@ -197,42 +123,55 @@ HistoriesOf(const TrainingData& data,
     return histories;
 }
 
+/** Expects classes as often as they seem to occur, where nobody knows the truth. */
+void
+CalibrateShares(std::vector<JudgedRow> judged, Calibration& calibration)
+{
+    for (JudgedRow& row : judged)
+    {
+        row.probability = Shift(row.probability, calibration.classOffsets);
+    }
+    const ClassShares found = EstimateShares(judged, calibration.classShares);
+    const double healthier = found[0] / calibration.classShares[0];
+    for (std::size_t i = 0; i < CLASS_COUNT; ++i)
+    {
+        calibration.classOffsets[i] +=
+            static_cast<float>(std::log(found[i] / calibration.classShares[i] / healthier));
+    }
+    calibration.classShares = found;
+}
+
 } // namespace
 
 Calibration
-Calibrate(PeerScorer& scorer, const TrainingData& data)
+Calibrate(PeerScorer& scorer, const TrainingData& data, std::optional<ClassOffsets> offsets)
 {
     const std::vector<Scores> scores = ScoreValidation(scorer, data, PeerScorer::Wanted::ALL);
     const std::vector<JudgedRow> judged = Judge(data, scores);
     Calibration calibration;
     calibration.classShares = CountShares(judged);
-    calibration.classOffsets = FitClassOffsets(judged);
+    calibration.classOffsets = offsets ? *offsets : FitClassOffsets(judged);
     calibration.namingOffsets = FitNamingOffsets(judged, calibration.classOffsets);
-    MeasureHealthy(data, scores, calibration);
-    return calibration;
+    calibration.anomalyThreshold = AnomalyThresholdOf(data, scores);
+    return FitNewReports(calibration,
+                         HistoriesOf(data, scores, calibration.classOffsets),
+                         data.dataset->Tick(),
+                         USUAL_REPORT_PRICE);
 }
 
 void
-CalibrateHealthy(PeerScorer& scorer, const TrainingData& data, Calibration& calibration)
-{
-    MeasureHealthy(data, ScoreValidation(scorer, data, PeerScorer::Wanted::ALL), calibration);
-}
-
-void
-CalibrateLabels(PeerScorer& scorer, const TrainingData& data, Calibration& calibration)
+Recalibrate(PeerScorer& scorer, const TrainingData& data, Known known, Calibration& calibration)
 {
     const std::vector<Scores> scores = ScoreValidation(scorer, data, PeerScorer::Wanted::ALL);
-    if (calibration.reportRules)
+    if (known == Known::NOTHING)
     {
-        calibration = FitReports(calibration,
-                                 HistoriesOf(data, scores, calibration.classOffsets),
-                                 data.dataset->Tick());
+        CalibrateShares(Judge(data, scores), calibration);
+        return;
     }
-    else
-    {
-        FitOffsets(data, scores, calibration);
-    }
-    MeasureHealthy(data, scores, calibration);
+    const auto fit = known == Known::LABELS ? FitReports : QuietenReports;
+    calibration =
+        fit(calibration, HistoriesOf(data, scores, calibration.classOffsets), data.dataset->Tick());
+    calibration.anomalyThreshold = AnomalyThresholdOf(data, scores);
 }
 
 Calibration
@@ -249,25 +188,6 @@ CalibrateRules(const WindowDataset& dataset,
     }
     RequireHealthy(dataset, data.validation, "given");
     return FitNewReports(calibration, HistoriesOf(data, scores, {}), dataset.Tick(), price);
-}
-
-void
-CalibrateShares(PeerScorer& scorer, const TrainingData& data, Calibration& calibration)
-{
-    std::vector<JudgedRow> judged =
-        Judge(data, ScoreValidation(scorer, data, PeerScorer::Wanted::CLASSES));
-    for (JudgedRow& row : judged)
-    {
-        row.probability = Shift(row.probability, calibration.classOffsets);
-    }
-    const ClassShares found = EstimateShares(judged, calibration.classShares);
-    const double healthier = found[0] / calibration.classShares[0];
-    for (std::size_t i = 0; i < CLASS_COUNT; ++i)
-    {
-        calibration.classOffsets[i] +=
-            static_cast<float>(std::log(found[i] / calibration.classShares[i] / healthier));
-    }
-    calibration.classShares = found;
 }
 
 } // namespace ns3::neural

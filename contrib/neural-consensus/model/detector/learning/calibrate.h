@@ -1,37 +1,40 @@
 #ifndef CALIBRATE_H
 #define CALIBRATE_H
 
+#include "adaptation.h"
 #include "model/detector/neural/calibration.h"
 
+#include <optional>
 #include <vector>
 
 namespace ns3::neural
 {
 
-class PeerScorer;    // peer-scorer.h
-struct TrainingData; // training.h
-class WindowDataset; // window-dataset.h
+class PeerScorer; // peer-scorer.h
+
+/** The mean F1 that twice as many wrong reports have to buy. */
+constexpr double USUAL_REPORT_PRICE = 0.02;
 
 /**
+ * Measures a new network, and fits its report rules.
+ * @param scorer the network, without offsets
+ * @param data whose validation windows are judged
+ * @param offsets of its logits, if they are not to be fitted
+ */
+Calibration Calibrate(PeerScorer& scorer,
+                      const TrainingData& data,
+                      std::optional<ClassOffsets> offsets);
+
+/**
+ * Calibrates a network for another deployment. Labels fit its report rules, healthy runs raise
+ * their thresholds, and both say what is anomalous. Other runs tell how often each class occurs.
  * @param scorer the network, without offsets
  * @param data whose validation windows are judged
  */
-Calibration Calibrate(PeerScorer& scorer, const TrainingData& data);
-
-/**
- * Measures anew what a healthy peer looks like: the rates of false alarms and what is anomalous.
- * @param scorer the network, without offsets
- * @param data whose validation windows are all of healthy peers
- * @param calibration gets both
- */
-void CalibrateHealthy(PeerScorer& scorer, const TrainingData& data, Calibration& calibration);
-
-/**
- * As CalibrateHealthy(), for a model that has learned on from these labels. Also fits its report
- * rules. Without such rules, it fits the naming offsets of the classes that occur, and if all
- * occur, the offsets of the logits.
- */
-void CalibrateLabels(PeerScorer& scorer, const TrainingData& data, Calibration& calibration);
+void Recalibrate(PeerScorer& scorer,
+                 const TrainingData& data,
+                 Known known,
+                 Calibration& calibration);
 
 /**
  * @param dataset runs that a model was not trained on
@@ -44,14 +47,6 @@ Calibration CalibrateRules(const WindowDataset& dataset,
                            const std::vector<Scores>& scores,
                            const Calibration& calibration,
                            double price);
-
-/**
- * Expects classes as often as they seem to occur, where nobody knows the truth: EstimateShares().
- * @param scorer the network, without offsets
- * @param data whose validation windows are judged
- * @param calibration gets other shares and offsets
- */
-void CalibrateShares(PeerScorer& scorer, const TrainingData& data, Calibration& calibration);
 
 } // namespace ns3::neural
 

@@ -1,13 +1,13 @@
 #include "adaptation.h"
 #include "calibrate.h"
 #include "model/detector/neural/neural-backend.h"
+#include "model/detector/neural/neural-torch-lstm-scorer.h"
 #include "model/detector/neural/neural-torch-network.h"
 #include "model/detector/neural/neural-torch-script.h"
 #include "model/detector/neural/streaming-scorer.h"
-#include "model/detector/neural/window-scorer.h"
 #include "neural-torch-trainer.h"
 
-#include <algorithm>
+#include <cmath>
 #include <numeric>
 #include <ostream>
 #include <stdexcept>
@@ -19,107 +19,25 @@ namespace ns3::neural
 namespace
 {
 
-/** Larger batches gain nothing and cost memory. */
-constexpr std::size_t MAX_BATCH = 1024;
-
-class TorchModel : public Model
-{
-  public:
-    TorchModel(StoredModel stored, const torch::Device& device)
-        : m_stored(std::move(stored)),
-          m_device(device),
-          m_network(m_stored.config, m_device),
-          m_offsets(torch::tensor(at::ArrayRef<float>(m_stored.calibration.classOffsets)))
-    {
-        RestoreParameters(m_network.Modules(), m_stored.tensors);
-        m_stored.tensors.clear();
-        m_network.Freeze();
-    }
-
-    std::size_t WindowLength() const override
-    {
-        return m_stored.config.window;
-    }
-
-    const ModelConfig& Config() const override
-    {
-        return m_stored.config;
-    }
-
-    const Calibration& GetCalibration() const override
-    {
-        return m_stored.calibration;
-    }
-
-    void Forward(const float* windows, std::size_t count, Scores* scores) override
-    {
-        Score(windows, count, scores, true);
-    }
-
-    void Classify(const float* windows, std::size_t count, Scores* scores) override
-    {
-        Score(windows, count, scores, false);
-    }
-
-  private:
-    void Score(const float* windows, std::size_t count, Scores* scores, bool withAnomaly)
-    {
-        const std::size_t size = WindowLength() * m_stored.normaliser.Mean().size();
-        WithTorchErrors([&] {
-            for (std::size_t first = 0; first < count; first += MAX_BATCH)
-            {
-                const std::size_t batch = std::min(MAX_BATCH, count - first);
-                m_windows.clear();
-                for (std::size_t i = 0; i < batch; ++i)
-                {
-                    m_windows.push_back(windows + (first + i) * size);
-                }
-                ScoreBatch(scores + first, withAnomaly);
-            }
-        });
-    }
-
-    void ScoreBatch(Scores* scores, bool withAnomaly)
-    {
-        const c10::InferenceMode inference;
-        const auto batch = MakeBatch(m_windows, WindowLength(), m_stored.normaliser, m_device);
-        const auto latent = m_network.Encode(batch);
-        const auto logits = m_network.Classify(latent).cpu().contiguous();
-        const auto probabilities = (ClassesOf(logits) + m_offsets).softmax(1).contiguous();
-        const float* probability = probabilities.data_ptr<float>();
-        for (std::size_t i = 0; i < m_windows.size(); ++i)
-        {
-            std::copy_n(probability + i * CLASS_COUNT, CLASS_COUNT, scores[i].probability.begin());
-            scores[i].anomaly = 0;
-            const float* causes = logits.data_ptr<float>() + i * Config().Outputs() + CLASS_COUNT;
-            scores[i].cause = Config().hasCauses ? LikeliestCause(causes) : FailureCause::NONE;
-        }
-        if (withAnomaly)
-        {
-            const auto errors =
-                ReconstructionError(batch, m_network.Decode(latent)).cpu().contiguous();
-            for (std::size_t i = 0; i < m_windows.size(); ++i)
-            {
-                scores[i].anomaly = errors.data_ptr<float>()[i];
-            }
-        }
-    }
-
-    StoredModel m_stored; //!< without tensors: they are in the network
-    torch::Device m_device;
-    Network m_network;
-    torch::Tensor m_offsets;             //!< on the logits
-    std::vector<const float*> m_windows; //!< of the current batch
-};
-
 std::unique_ptr<PeerScorer>
 MakeScorer(const StoredModel& stored, const std::string& device)
 {
-    if (stored.config.type == ModelType::STREAMING)
+    return stored.config.type == ModelType::STREAMING ? MakeStreamingScorer(stored)
+                                                      : MakeLstmScorer(stored, FindDevice(device));
+}
+
+/** @return offsets that undo the weights of the classes, for a training without validation */
+ClassOffsets
+OffsetsOfWeights(const TrainingConfig& training, const TrainingData& data)
+{
+    const auto weights = ClassWeights(CountClasses(data), training.maxClassWeight);
+    ClassOffsets offsets{};
+    for (std::size_t i = 0; i < CLASS_COUNT; ++i)
     {
-        return MakeStreamingScorer(stored);
+        const double weight = weights[i] > 0 ? weights[i] : training.maxClassWeight;
+        offsets[i] = static_cast<float>(std::log(weights[0] / weight));
     }
-    return std::make_unique<WindowScorer>(std::make_unique<TorchModel>(stored, FindDevice(device)));
+    return offsets;
 }
 
 /** @return the model with the weights that follow from what is known of the data */
@@ -166,23 +84,17 @@ WithSharesOf(const TrainingData& data, StoredModel model)
 class TorchBackend : public Backend
 {
   public:
-    std::unique_ptr<Model> Load(StoredModel stored,
-                                const std::string& name,
-                                const std::string& device) override
+    void RequireDevice(const std::string& device) override
+    {
+        FindDevice(device);
+    }
+
+    std::unique_ptr<PeerScorer> LoadLstm(const StoredModel& stored,
+                                         const std::string& device) override
     {
         // Two pools of threads on few cores are slower than one thread; processes run in parallel.
         at::set_num_threads(1);
-        return WithTorchErrors([&]() -> std::unique_ptr<Model> {
-            const torch::Device found = FindDevice(device);
-            try
-            {
-                return std::make_unique<TorchModel>(std::move(stored), found);
-            }
-            catch (const std::invalid_argument& e)
-            {
-                throw std::runtime_error("model file " + name + ": malformed, " + e.what());
-            }
-        });
+        return WithTorchErrors([&] { return MakeLstmScorer(stored, FindDevice(device)); });
     }
 
     std::unique_ptr<PeerScorer> LoadScript(const std::string& path) override
@@ -212,7 +124,10 @@ class TorchBackend : public Backend
             StoredModel stored = train(model, training, data, observer, report);
             stored.config = model;
             stored.seed = training.seed;
-            stored.calibration = Calibrate(*MakeScorer(stored, training.device), data);
+            const bool canFit = !training.weightsOnly || training.balanced;
+            const auto offsets =
+                canFit ? std::nullopt : std::optional(OffsetsOfWeights(training, data));
+            stored.calibration = Calibrate(*MakeScorer(stored, training.device), data, offsets);
             return stored;
         });
         report.anomalyThreshold = trained.calibration.anomalyThreshold;
@@ -238,19 +153,7 @@ class TorchBackend : public Backend
             stored = LearnOn(std::move(stored), known, training, data, observer);
             StoredModel bare = stored;
             bare.calibration = {};
-            const auto scorer = MakeScorer(bare, "cpu");
-            if (known == Known::NOTHING)
-            {
-                CalibrateShares(*scorer, data, stored.calibration);
-            }
-            else if (known == Known::LABELS)
-            {
-                CalibrateLabels(*scorer, data, stored.calibration);
-            }
-            else
-            {
-                CalibrateHealthy(*scorer, data, stored.calibration);
-            }
+            Recalibrate(*MakeScorer(bare, training.device), data, known, stored.calibration);
         });
         out << EncodeModelFile(stored);
     }

@@ -52,13 +52,14 @@ class ChosenWindows
     std::vector<bool> m_isChosen;
 };
 
-/** A number of ticks of many pairs. */
+/** A number of ticks of many pairs. A GRU's state is reset only between chunks, so pairs begin
+ * there. */
 struct Chunk
 {
     Chunk(std::size_t pairs, std::size_t features)
         : lanes(pairs),
           rows(torch::empty({STEPS, static_cast<int64_t>(pairs), static_cast<int64_t>(features)})),
-          fresh(torch::empty({STEPS, static_cast<int64_t>(pairs)}, torch::kByte)),
+          fresh(torch::empty({static_cast<int64_t>(pairs), 1}, torch::kBool)),
           truth(torch::empty({STEPS, static_cast<int64_t>(pairs), TrainingCourse::TRUTH_WIDTH})),
           windows(STEPS * pairs)
     {
@@ -73,7 +74,7 @@ struct Chunk
         std::size_t at = 0;
         for (int64_t step = 0; step < STEPS; ++step)
         {
-            any = source.Next(tick.data()) || any;
+            any = source.Next(tick.data(), step == 0) || any;
             for (const LaneRow& row : tick)
             {
                 float* to = rows.data_ptr<float>() + at * width;
@@ -85,7 +86,10 @@ struct Chunk
                 {
                     std::fill_n(to, width, 0.0F);
                 }
-                fresh.data_ptr<uint8_t>()[at] = row.fresh ? 1 : 0;
+                if (step == 0)
+                {
+                    fresh.data_ptr<bool>()[at] = row.fresh;
+                }
                 windows[at] = chosen.Take(row.window);
                 TrainingCourse::WriteTruth(windows[at],
                                            truth.data_ptr<float>() +
@@ -112,7 +116,7 @@ struct Chunk
 
     std::size_t lanes;
     torch::Tensor rows;                         //!< features, [steps, lanes, features]
-    torch::Tensor fresh;                        //!< [steps, lanes]
+    torch::Tensor fresh;                        //!< whether a pair begins, [lanes, 1]
     torch::Tensor truth;                        //!< of WriteTruth(), [steps, lanes, its width]
     std::vector<const LabelledWindow*> windows; //!< those that count, else null
 };
@@ -154,14 +158,17 @@ class StreamingTrainer : public TrainingCourse
     }
 
     /**
-     * @param chunk whose rows get normalised
      * @param state of its lanes, which goes on
      * @return logits, [steps, lanes, classes]
      */
-    torch::Tensor Forward(Chunk& chunk, torch::Tensor& state);
+    torch::Tensor Forward(const Chunk& chunk, torch::Tensor& state);
+
+    /** @return the chunk's rows, on the device */
+    torch::Tensor Normalised(const Chunk& chunk) const;
 
     const TrainingData& m_data;
     ChosenWindows m_chosen;
+    torch::Device m_device;
     StreamingNetwork m_network;
     torch::Tensor m_classWeights;
     std::vector<uint32_t> m_learntFrom; //!< runs
@@ -185,22 +192,32 @@ StreamingTrainer::StreamingTrainer(const ModelConfig& model,
     : TrainingCourse(config),
       m_data(data),
       m_chosen(data),
-      m_network(model, normaliser),
-      m_classWeights(torch::tensor(
-          at::ArrayRef<float>(ClassWeights(CountClasses(data), config.maxClassWeight)))),
+      m_device(FindDevice(config.device)),
+      m_network(model, normaliser, m_device),
+      m_classWeights(torch::tensor(at::ArrayRef<float>(
+                                       ClassWeights(CountClasses(data), config.maxClassWeight)))
+                         .to(m_device)),
       m_learntFrom(RunsWith(*data.dataset, data.training)),
       m_heldOut(RunsWith(*data.dataset, data.validation)),
       m_lanes(*data.dataset, m_learntFrom, config.batchSize, config.seed),
       m_chunk(config.batchSize, data.dataset->FeatureCount()),
-      m_states(m_lanes.GroupCount(), NewState(config.batchSize, model.hidden))
+      m_states(m_lanes.GroupCount(), NewState(config.batchSize, model.hidden).to(m_device))
 {
 }
 
 torch::Tensor
-StreamingTrainer::Forward(Chunk& chunk, torch::Tensor& state)
+StreamingTrainer::Normalised(const Chunk& chunk) const
 {
-    m_network.Normalise(chunk.rows);
-    const torch::Tensor states = m_network.Run(WithNoise(chunk.rows), state, chunk.fresh);
+    torch::Tensor rows = chunk.rows.to(m_device);
+    m_network.Normalise(rows);
+    return rows;
+}
+
+torch::Tensor
+StreamingTrainer::Forward(const Chunk& chunk, torch::Tensor& state)
+{
+    const torch::Tensor states =
+        m_network.Run(WithNoise(Normalised(chunk)), state.masked_fill(chunk.fresh.to(m_device), 0));
     state = states[-1].detach();
     return m_network.Classify(states);
 }
@@ -217,9 +234,9 @@ StreamingTrainer::RunEpoch(EpochReport& report, TrainingObserver& observer)
         FollowCosine(report, i, batches);
         torch::Tensor& state = m_states[m_lanes.ChangeGroup()];
         m_chunk.Fill(m_lanes, m_chosen);
-        const torch::Tensor loss =
-            CrossEntropy(Forward(m_chunk, state), m_chunk.truth, m_classWeights);
-        const auto count = (ClassesOf(m_chunk.truth) * m_classWeights).sum().item<double>();
+        const torch::Tensor truth = m_chunk.truth.to(m_device);
+        const torch::Tensor loss = CrossEntropy(Forward(m_chunk, state), truth, m_classWeights);
+        const auto count = (ClassesOf(truth) * m_classWeights).sum().item<double>();
         if (count > 0)
         {
             Learn(loss / count);
@@ -245,13 +262,14 @@ StreamingTrainer::Validate(EpochReport& report)
     const torch::NoGradGuard noGrad;
     RowLanes lanes(*m_data.dataset, m_heldOut, VALIDATION_LANES);
     Chunk chunk(VALIDATION_LANES, m_data.dataset->FeatureCount());
-    torch::Tensor state = NewState(VALIDATION_LANES, static_cast<std::size_t>(m_states[0].size(1)));
+    torch::Tensor state = m_states[0].new_zeros({VALIDATION_LANES, m_states[0].size(1)});
     while (chunk.Fill(lanes, m_chosen))
     {
         const torch::Tensor logits = Forward(chunk, state);
-        sum += CrossEntropy(logits, chunk.truth, m_classWeights).item<double>();
-        weight += (ClassesOf(chunk.truth) * m_classWeights).sum().item<double>();
-        const torch::Tensor named = (ClassesOf(logits) - frequency).argmax(2).contiguous();
+        const torch::Tensor truth = chunk.truth.to(m_device);
+        sum += CrossEntropy(logits, truth, m_classWeights).item<double>();
+        weight += (ClassesOf(truth) * m_classWeights).sum().item<double>();
+        const torch::Tensor named = (ClassesOf(logits) - frequency).argmax(2).cpu().contiguous();
         for (std::size_t i = 0; i < chunk.windows.size(); ++i)
         {
             if (const LabelledWindow* window = chunk.windows[i])
@@ -283,7 +301,8 @@ StreamingTrainer::StartFrom(const StoredModel& start, bool classifierAlone)
         }
     }
     m_classWeights =
-        torch::tensor(at::ArrayRef<float>(WeightsToGoOn(start.calibration, CountClasses(m_data))));
+        torch::tensor(at::ArrayRef<float>(WeightsToGoOn(start.calibration, CountClasses(m_data))))
+            .to(m_device);
 }
 
 void
@@ -298,9 +317,8 @@ StreamingTrainer::MeasureHealthy()
     Chunk chunk(VALIDATION_LANES, m_data.dataset->FeatureCount());
     while (chunk.Fill(lanes, m_chosen))
     {
-        m_network.Normalise(chunk.rows);
         const torch::Tensor weights = chunk.HealthyWeights();
-        const torch::Tensor rows = chunk.rows.view({-1, features});
+        const torch::Tensor rows = Normalised(chunk).cpu().view({-1, features});
         const torch::Tensor weighted = rows * weights.unsqueeze(1);
         sum += weighted.sum(0);
         products += weighted.t().mm(rows);
@@ -320,12 +338,6 @@ TrainStreaming(const ModelConfig& model,
                TrainingObserver& observer,
                TrainingReport& report)
 {
-    if (config.device != "cpu")
-    {
-        throw std::invalid_argument("device " + config.device +
-                                    ": expected cpu for a streaming model, which is too small to "
-                                    "gain from another");
-    }
     RequireHealthy(*data.dataset, data.training, "training");
     RequireHealthy(*data.dataset, data.validation, "validation");
     at::set_num_threads(config.threads);

@@ -8,6 +8,7 @@
 #include <cmath>
 #include <cstddef>
 #include <set>
+#include <utility>
 
 namespace ns3::neural
 {
@@ -23,7 +24,6 @@ constexpr double FAVOUR_OF_RARE = 0.75; //!< at 1, all classes would be equally 
 constexpr std::chrono::seconds SETTLING{5}; //!< after a fault, in which no report is wrong
 
 // For a new classifier.
-constexpr ReportRule FIRST_RULE{0, 4, -1, 2};
 constexpr double REPORTS_OF_AN_ACCUSATION = 10;
 constexpr double LEAST_GAIN_OF_MANY_RUNS = 0.0002;
 
@@ -40,6 +40,7 @@ struct ReplayedReports
     ConfusionMatrix merged; //!< with `pre-failure` as `slow`
     double wrongReports{0}; //!< per pair-hour, that begin about a healthy peer
     double accusations{0};  //!< per pair-hour, of an honest peer
+    std::array<double, CLASS_COUNT> wrongByClass{}; //!< `wrongReports`, with warnings as `slow`
 };
 
 ReplayedReports
@@ -68,6 +69,7 @@ ReplayReports(const Calibration& calibration,
             if (report != last && last == FailureClass::HEALTHY && healthyFor > SETTLING)
             {
                 replay.wrongReports += now.weight;
+                replay.wrongByClass.at(static_cast<std::size_t>(Merged(report))) += now.weight;
             }
             if (report != last && report == FailureClass::BYZANTINE && now.isHonest)
             {
@@ -79,6 +81,7 @@ ReplayReports(const Calibration& calibration,
     const double hours = replay.merged.Total() * tick / std::chrono::hours(1);
     replay.wrongReports /= hours;
     replay.accusations /= hours;
+    std::ranges::for_each(replay.wrongByClass, [hours](double& count) { count /= hours; });
     return replay;
 }
 
@@ -112,7 +115,7 @@ FaultClassesIn(const std::vector<PairHistory>& histories)
 void
 ShiftLevels(Calibration& calibration, std::size_t failureClass, double step)
 {
-    ReportRule& rule = calibration.reportRules.value()[failureClass];
+    ReportRule& rule = calibration.reportRules[failureClass];
     rule.begin += step;
     rule.end += step;
 }
@@ -120,7 +123,7 @@ ShiftLevels(Calibration& calibration, std::size_t failureClass, double step)
 void
 ScaleThreshold(Calibration& calibration, std::size_t failureClass, double step)
 {
-    calibration.reportRules.value()[failureClass].threshold *= std::exp2(step / 2);
+    calibration.reportRules[failureClass].threshold *= std::exp2(step / 2);
 }
 
 /** One number of a report rule, with its range in nats. A tick has at most 4. */
@@ -133,7 +136,7 @@ struct RuleNumber
     /** Shifts a level, and scales an amount of evidence. */
     void operator()(Calibration& calibration, std::size_t failureClass, double step) const
     {
-        double& value = calibration.reportRules.value()[failureClass].*member;
+        double& value = calibration.reportRules[failureClass].*member;
         value = std::clamp(least > 0 ? value * std::exp2(step) : value + step, least, most);
     }
 };
@@ -157,7 +160,6 @@ FitNewReports(Calibration calibration,
         const double errors = replay.wrongReports + REPORTS_OF_AN_ACCUSATION * replay.accusations;
         return replay.classes.MacroF1() - price * std::log2(FEW_WRONG_REPORTS + errors);
     };
-    calibration.reportRules.emplace().fill(FIRST_RULE);
     double best = scoreOf(calibration);
     const auto climb = [&](const auto& change, double step) {
         for (std::size_t failureClass = 1; failureClass < CLASS_COUNT; ++failureClass)
@@ -181,6 +183,28 @@ FitNewReports(Calibration calibration,
         climb(RuleNumber{&ReportRule::threshold, 1, 16}, step);
         climb(RuleNumber{&ReportRule::memory, 1, 4}, step); // so that a report ends with its fault
         climb(ShiftOffset, step);
+    }
+    return calibration;
+}
+
+Calibration
+QuietenReports(Calibration calibration,
+               const std::vector<PairHistory>& histories,
+               std::chrono::nanoseconds tick)
+{
+    for (bool isRaised = true; std::exchange(isRaised, false);)
+    {
+        const auto wrong = ReplayReports(calibration, histories, tick).wrongByClass;
+        for (std::size_t i = 1; i < CLASS_COUNT; ++i)
+        {
+            double& threshold = calibration.reportRules[i].threshold;
+            if (wrong[i] > ClassReporter::TUNED_FALSE_ALARMS &&
+                threshold < HIGHEST_REPORT_THRESHOLD)
+            {
+                threshold = std::min(threshold + 1, HIGHEST_REPORT_THRESHOLD);
+                isRaised = true;
+            }
+        }
     }
     return calibration;
 }

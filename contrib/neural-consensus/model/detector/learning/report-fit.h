@@ -33,7 +33,7 @@ using PairHistory = std::vector<ScoredTick>;
  * class that does not occur keeps its rule, too. The naming offsets favour rare classes by a
  * formula, since a fit to few runs followed single faults.
  *
- * @param calibration to start from, with report rules
+ * @param calibration to start from
  * @param histories of runs that the classifier was not trained on
  * @param tick time between two ticks
  */
@@ -46,7 +46,7 @@ Calibration FitReports(Calibration calibration,
  * that of FitReports(), but has `pre-failure`, and an accusation of an honest peer counts as ten
  * wrong reports.
  *
- * @param calibration of the classifier
+ * @param calibration of the classifier, whose rules are the start
  * @param histories of runs that the classifier was not trained on
  * @param tick time between two ticks
  * @param price mean F1 that twice as many wrong reports have to buy
@@ -55,6 +55,14 @@ Calibration FitNewReports(Calibration calibration,
                           const std::vector<PairHistory>& histories,
                           std::chrono::nanoseconds tick,
                           double price);
+
+/**
+ * Raises the threshold of each class until its reports about healthy peers are as rare as the
+ * default of FalseAlarms asks, but not beyond HIGHEST_REPORT_THRESHOLD.
+ */
+Calibration QuietenReports(Calibration calibration,
+                           const std::vector<PairHistory>& histories,
+                           std::chrono::nanoseconds tick);
 
 } // namespace ns3::neural
 

@@ -77,7 +77,7 @@ RowLanes::ChangeGroup()
 }
 
 bool
-RowLanes::Next(LaneRow* rows)
+RowLanes::Next(LaneRow* rows, bool mayBegin)
 {
     const std::vector<LabelledWindow>& windows = m_dataset.Windows();
     bool any = false;
@@ -87,7 +87,7 @@ RowLanes::Next(LaneRow* rows)
         row = {};
         if (lane.piece == lane.endPiece)
         {
-            if (!Refill(lane))
+            if (!mayBegin || !Refill(lane))
             {
                 continue;
             }

@@ -54,9 +54,10 @@ class RowLanes
     /**
      * Advances every lane of the present group.
      * @param rows takes the next row of each lane
+     * @param mayBegin whether a lane takes its next pair, or else stays dry for this tick
      * @return whether there was any
      */
-    bool Next(LaneRow* rows);
+    bool Next(LaneRow* rows, bool mayBegin = true);
 
   private:
     /** All rows of one pair in one run: pieces that follow each other. */

@@ -35,7 +35,7 @@ TrainingConfig::Validate() const
     RequireInRange<std::size_t>("patience", patience, 1, 100000);
     RequireInRange("schedule-factor", scheduleFactor, 0.01, 1.0);
     RequireInRange<std::size_t>("schedule-patience", schedulePatience, 0, 100000);
-    RequireInRange("validation-share", validationShare, 0.01, 0.99);
+    RequireInRange("validation-share", validationShare, 0.0, 0.99);
     RequireInRange<std::size_t>("windows-per-epoch", windowsPerEpoch, 1, 100000000);
     RequireInRange("input-noise", inputNoise, 0.0, 10.0);
     RequireInRange("least-scale", leastScale, 0.0, 10.0);

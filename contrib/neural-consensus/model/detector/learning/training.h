@@ -43,7 +43,7 @@ struct TrainingConfig
     bool freezeEncoder{false}; //!< whether an adaptation leaves the recurrent layers alone
     bool allLayers{false};     //!< whether it trains all layers from its first epoch
     bool fromScratch{false};   //!< whether it begins with random weights, as a baseline
-    bool weightsOnly{false};   //!< whether an adaptation skips validation and calibration
+    bool weightsOnly{false};   //!< whether it skips validation, and an adaptation the calibration
 
     /** @throws std::invalid_argument naming the first value out of its range, and the range */
     void Validate() const;

@@ -4,6 +4,7 @@
 #include "window-dataset.h"
 
 #include <cstddef>
+#include <stdexcept>
 
 namespace ns3::neural
 {
@@ -14,6 +15,12 @@ ScoreWindows(PeerScorer& scorer,
              const std::vector<uint32_t>& runs,
              PeerScorer::Wanted wanted)
 {
+    if (scorer.Config().isCentral)
+    {
+        throw std::invalid_argument(
+            "the model asks for the observers of its rows, but recorded "
+            "pairs are scored one by one: neural-consensus compare scores it");
+    }
     constexpr std::size_t LANES = 256;
     const std::vector<LabelledWindow>& windows = dataset.Windows();
     std::vector<Scores> all(windows.size());

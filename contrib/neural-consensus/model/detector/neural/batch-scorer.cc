@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "batch-scorer.h"
 
-#include "neural-backend.h"
-
 #include <algorithm>
 #include <cmath>
 #include <sstream>
@@ -64,59 +62,40 @@ RequireProbabilities(const Scores& scores)
 
 } // namespace
 
-/** Hands the windows that WindowScorer keeps to ScoreBatch(), and checks the answer. */
-class BatchScorer::Adapter : public Model
+BatchScorer::BatchScorer(const std::vector<std::string>& features, std::size_t window, Sight sight)
+    : WindowScorer(ConfigOfOwnModel(features, window)),
+      m_ticks(window)
 {
-  public:
-    Adapter(BatchScorer* scorer, ModelConfig config)
-        : m_scorer(scorer),
-          m_config(std::move(config))
-    {
-    }
-
-    std::size_t WindowLength() const override
-    {
-        return m_config.window;
-    }
-
-    const ModelConfig& Config() const override
-    {
-        return m_config;
-    }
-
-    const Calibration& GetCalibration() const override
-    {
-        return m_calibration;
-    }
-
-    void Forward(const float* windows, std::size_t count, Scores* scores) override
-    {
-        const std::vector<Scores> answer =
-            m_scorer->ScoreBatch({count, m_config.window, m_config.features.size(), windows});
-        if (answer.size() != count)
-        {
-            throw std::runtime_error("the model scored " + std::to_string(answer.size()) +
-                                     " peers: expected all " + std::to_string(count));
-        }
-        std::for_each(answer.begin(), answer.end(), RequireProbabilities);
-        std::copy(answer.begin(), answer.end(), scores);
-    }
-
-  private:
-    BatchScorer* m_scorer; //!< which owns this
-    ModelConfig m_config;
-    Calibration m_calibration; //!< nothing was measured
-};
-
-BatchScorer::BatchScorer(const std::vector<std::string>& features, std::size_t window)
-    : WindowScorer(std::make_unique<Adapter>(this, ConfigOfOwnModel(features, window)))
-{
+    m_config.isCentral = sight == Sight::CLUSTER;
 }
 
-bool
-BatchScorer::CanPeek() const
+void
+BatchScorer::Introduce(uint32_t peer, PeerPair pair)
 {
-    return false;
+    m_pairs.resize(std::max<std::size_t>(m_pairs.size(), peer + 1));
+    m_pairs[peer] = pair;
+}
+
+void
+BatchScorer::Forward(const std::vector<uint32_t>& peers,
+                     const float* windows,
+                     Wanted /* wanted */,
+                     Scores* scores)
+{
+    std::vector<PeerPair> pairs;
+    for (std::size_t i = 0; m_config.isCentral && i < peers.size(); ++i)
+    {
+        pairs.push_back(m_pairs.at(peers[i]));
+    }
+    const std::vector<Scores> answer =
+        ScoreBatch({peers.size(), m_ticks, m_config.features.size(), windows, pairs});
+    if (answer.size() != peers.size())
+    {
+        throw std::runtime_error("the model scored " + std::to_string(answer.size()) +
+                                 " peers: expected all " + std::to_string(peers.size()));
+    }
+    std::ranges::for_each(answer, RequireProbabilities);
+    std::ranges::copy(answer, scores);
 }
 
 } // namespace ns3::neural

@@ -1,15 +1,15 @@
 #ifndef CALIBRATION_H
 #define CALIBRATION_H
 
-#include "class-decision.h"
 #include "class-offsets.h"
 #include "holds.h"
 
 #include <array>
-#include <optional>
 
 namespace ns3::neural
 {
+
+using Probabilities = std::array<float, CLASS_COUNT>;
 
 /** When a ClassReporter reports one class. All four are in nats. */
 struct ReportRule
@@ -23,6 +23,17 @@ struct ReportRule
 /** By class; that of `healthy` means nothing. */
 using ReportRules = std::array<ReportRule, CLASS_COUNT>;
 
+/** For a model that has none. They are those of the pretrained classifier of `neural`. */
+constexpr ReportRules DEFAULT_REPORT_RULES{{{},
+                                            {-3, 4, -3, 2},     // pre-failure
+                                            {-1, 4, -1, 2},     // crashed
+                                            {1, 4, 0.5, 2},     // byzantine
+                                            {0.5, 4, -1.5, 2},  // partitioned
+                                            {1, 6, -0.25, 4}}}; // slow
+
+/** Five ticks of the strongest evidence, so that a plain fault is named in half a second. */
+constexpr double HIGHEST_REPORT_THRESHOLD = 20;
+
 /** What is measured of a trained network on runs that it did not learn from. */
 struct Calibration
 {
@@ -30,11 +41,9 @@ struct Calibration
     ClassShares classShares{1. / 6, 1. / 6, 1. / 6, 1. / 6, 1. / 6, 1. / 6};
     ClassOffsets classOffsets{};  //!< put the classes' frequencies right
     ClassOffsets namingOffsets{}; //!< FitNamingOffsets(): to compare classes when one is named
-    AlarmRates alarmRates{};      //!< of healthy peers
     double anomalyThreshold{0};   //!< 99th percentile of the anomaly of healthy peers
-    //! Tuned for the default of FalseAlarms; without them, the rules follow from `alarmRates`
-    std::optional<ReportRules> reportRules;
-    Holds holds{}; //!< that `adapt-detector --hold` has set
+    ReportRules reportRules{DEFAULT_REPORT_RULES}; //!< for the default of FalseAlarms
+    Holds holds{};                                 //!< that `adapt-detector --hold` has set
 };
 
 } // namespace ns3::neural

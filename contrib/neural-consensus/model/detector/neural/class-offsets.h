@@ -45,16 +45,6 @@ ClassShares CountShares(const std::vector<JudgedRow>& rows);
 ClassShares EstimateShares(const std::vector<JudgedRow>& rows, const ClassShares& learnt);
 
 /**
- * The most probable class is right most often, but hardly ever a rare one, though F1 counts that as
- * much as any. Offsets on the logarithms of the probabilities make up for it.
- * @param rows that were not learnt from
- * @param offsets of FitClassOffsets(), which the rows are without
- * @return offsets with which the class that is named has the highest mean F1. `pre-failure` counts
- * half: it costs the F1 of `slow`
- */
-ClassOffsets FitNamingOffsets(const std::vector<JudgedRow>& rows, const ClassOffsets& offsets);
-
-/**
  * @param probability of each class
  * @param offsets on the logarithms
  * @return how much speaks for each class with these offsets; only ratios mean something

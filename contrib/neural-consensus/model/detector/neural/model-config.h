@@ -40,6 +40,7 @@ struct ModelConfig
     std::vector<std::size_t> classifier{64, 32}; //!< hidden layers, at most 8, of 1..4096 units
     double dropout{0.2};                         //!< share dropped in training, 0..0.9
     bool hasCauses{false};                       //!< whether it also names a FailureCause
+    bool isCentral{false}; //!< whether it may mix the rows of observers, which no server could
 
     /** @return how many logits it has: those of the classes, and then any of the causes */
     std::size_t Outputs() const

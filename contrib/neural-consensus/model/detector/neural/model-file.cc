@@ -29,7 +29,6 @@ constexpr std::string_view MAGIC{"NCMODEL\r\n\x1a\n", 11};
 constexpr std::size_t WORD = sizeof(uint32_t);
 constexpr std::size_t PREFIX = MAGIC.size() + 2 * WORD;
 constexpr std::uintmax_t MAX_FILE_BYTES = 256ULL << 20;
-constexpr uint32_t VERSION_WITHOUT_HOLDS = 8;
 constexpr const char* PROJECT = "neural-consensus";
 
 void
@@ -53,15 +52,28 @@ Checksum(const std::string& bytes, std::size_t count)
     return crc.checksum();
 }
 
-json
-RatesOf(const AlarmRates& rates)
+/**
+ * Up to version 9, a model may have rates in place of rules: the evidence against a healthy peer
+ * reaches h at a rate of exp(intercept - slope h) an hour.
+ */
+ReportRules
+RulesOfAlarmRates(const json& rates)
 {
-    json listed = json::array();
-    for (const AlarmRate& rate : rates)
+    constexpr double PER_HOUR = 0.05; // for one of five classes and one of four peers
+    ReportRules rules{};
+    for (std::size_t i = 1; i < CLASS_COUNT; ++i)
     {
-        listed.push_back({{"intercept", rate.intercept}, {"slope", rate.slope}});
+        const auto slope = rates.at(i).at("slope").get<double>();
+        if (!(slope > 0))
+        {
+            throw std::invalid_argument("alarm_rates: expected slopes above 0");
+        }
+        const double threshold =
+            (rates.at(i).at("intercept").get<double>() - std::log(PER_HOUR)) / slope;
+        rules[i].threshold = std::clamp(threshold, 1.0, HIGHEST_REPORT_THRESHOLD);
+        rules[i].memory = rules[i].threshold + 4;
     }
-    return listed;
+    return rules;
 }
 
 /** @throws as ModelOf() */
@@ -72,14 +84,12 @@ CalibrationOf(const json& header)
     const json& shares = header.at("class_shares");
     const json& offsets = header.at("class_offsets");
     const json& naming = header.at("naming_offsets");
-    const json& rates = header.at("alarm_rates");
-    for (const json* each : {&shares, &offsets, &naming, &rates})
+    for (const json* each : {&shares, &offsets, &naming})
     {
         if (each->size() != CLASS_COUNT)
         {
             throw std::invalid_argument(
-                "class_shares, class_offsets, naming_offsets, alarm_rates: expected one for each "
-                "class");
+                "class_shares, class_offsets, naming_offsets: expected one for each class");
         }
     }
     for (std::size_t i = 0; i < CLASS_COUNT; ++i)
@@ -91,22 +101,15 @@ CalibrationOf(const json& header)
         }
         calibration.classOffsets[i] = offsets[i].get<float>();
         calibration.namingOffsets[i] = naming[i].get<float>();
-        AlarmRate& rate = calibration.alarmRates[i];
-        rate = {rates[i].at("intercept").get<double>(), rates[i].at("slope").get<double>()};
-        if (!(std::isfinite(rate.intercept) && std::isfinite(rate.slope) && rate.slope > 0))
-        {
-            throw std::invalid_argument("alarm_rates: expected finite numbers, slopes above 0");
-        }
     }
     calibration.anomalyThreshold = header.at("anomaly_threshold").get<double>();
     if (!(std::isfinite(calibration.anomalyThreshold) && calibration.anomalyThreshold >= 0))
     {
         throw std::invalid_argument("anomaly_threshold: expected a finite number from 0");
     }
-    if (header.contains("report_rules"))
-    {
-        calibration.reportRules = ParseReportRules(header.at("report_rules").dump());
-    }
+    calibration.reportRules = header.contains("report_rules")
+                                  ? ParseReportRules(header.at("report_rules").dump())
+                                  : RulesOfAlarmRates(header.at("alarm_rates"));
     const json holds = header.value("holds_s", json::object());
     for (const auto& [cause, seconds] : holds.items())
     {
@@ -156,14 +159,13 @@ HeaderOf(const StoredModel& model, const std::vector<StoredTensor>& stored)
         {"class_shares", model.calibration.classShares},
         {"class_offsets", model.calibration.classOffsets},
         {"naming_offsets", model.calibration.namingOffsets},
-        {"alarm_rates", RatesOf(model.calibration.alarmRates)},
         {"anomaly_threshold", model.calibration.anomalyThreshold},
         {"seed", model.seed},
         {"best_epoch", model.bestEpoch},
         {"tensors", tensors}};
-    for (std::size_t i = 1; model.calibration.reportRules && i < CLASS_COUNT; ++i)
+    for (std::size_t i = 1; i < CLASS_COUNT; ++i)
     {
-        const ReportRule& rule = (*model.calibration.reportRules)[i];
+        const ReportRule& rule = model.calibration.reportRules[i];
         header["report_rules"][FailureClassNames()[i]] = {{"begin", rule.begin},
                                                           {"threshold", rule.threshold},
                                                           {"end", rule.end},
@@ -324,26 +326,33 @@ DropSilences(StoredModel& model)
 } // namespace
 
 ReportRules
-ParseReportRules(const std::string& text)
+ParseReportRules(const std::string& text, ReportRules rules)
 {
     const json all = json::parse(text, nullptr, false);
-    ReportRules rules{};
-    for (std::size_t i = 1; i < CLASS_COUNT; ++i)
+    if (!all.is_object())
     {
-        const std::string& name = FailureClassNames()[i];
+        throw std::invalid_argument("report rules: expected JSON with a rule for each class");
+    }
+    const auto& names = FailureClassNames();
+    for (const auto& [name, rule] : all.items())
+    {
+        const auto found = std::find(names.begin() + 1, names.end(), name);
+        if (found == names.end())
+        {
+            throw std::invalid_argument("report rules: expected classes of faults, not " + name);
+        }
         const auto number = [&](const std::string& key, double above) {
-            const json::json_pointer place("/" + name + "/" + key);
-            if (!all.contains(place) || !all.at(place).is_number() || all.at(place) <= above)
+            if (!rule.contains(key) || !rule.at(key).is_number() || rule.at(key) <= above)
             {
                 throw std::invalid_argument("report rules: expected JSON with a number " + key +
                                             (above == 0 ? " above 0" : "") + " for " + name);
             }
-            return all.at(place).get<double>();
+            return rule.at(key).get<double>();
         };
-        rules[i] = {number("begin", -HUGE_VAL),
-                    number("threshold", 0),
-                    number("end", -HUGE_VAL),
-                    number("memory", 0)};
+        rules[found - names.begin()] = {number("begin", -HUGE_VAL),
+                                        number("threshold", 0),
+                                        number("end", -HUGE_VAL),
+                                        number("memory", 0)};
     }
     return rules;
 }
@@ -369,8 +378,7 @@ EncodeModelFile(const StoredModel& model)
     const std::vector<StoredTensor> tensors = TensorsOf(model);
     const std::string header = HeaderOf(model, tensors).dump();
     std::string bytes(MAGIC);
-    // The pretrained models have no holds, and their recipes have to give the same bytes.
-    PutWord(bytes, model.calibration.holds == Holds{} ? VERSION_WITHOUT_HOLDS : MODEL_FILE_VERSION);
+    PutWord(bytes, MODEL_FILE_VERSION);
     PutWord(bytes, static_cast<uint32_t>(header.size()));
     bytes += header;
     for (const StoredTensor& tensor : tensors)

@@ -42,12 +42,13 @@ struct StoredModel
 
 /**
  * @param text JSON, as the key `report_rules` of a model file has it
+ * @param rules those of the classes that the text does not name
  * @throws std::invalid_argument in one line
  */
-ReportRules ParseReportRules(const std::string& text);
+ReportRules ParseReportRules(const std::string& text, ReportRules rules = DEFAULT_REPORT_RULES);
 
 /** The latest version of the format, and the earliest that is read. */
-constexpr uint32_t MODEL_FILE_VERSION = 9;
+constexpr uint32_t MODEL_FILE_VERSION = 10;
 constexpr uint32_t EARLIEST_MODEL_FILE_VERSION = 3;
 
 /** @return the bytes of a model file, as doc/design/models.md describes them; the same for the

@@ -1,7 +1,6 @@
 #include "neural-backend.h"
 
 #include "forecast-factory.h"
-#include "model-file.h"
 #include "scorer-factory.h"
 #include "shipped-file.h"
 
@@ -118,29 +117,12 @@ OpenBackend()
 
 } // namespace
 
-void
-Model::Classify(const float* windows, std::size_t count, Scores* scores)
-{
-    Forward(windows, count, scores);
-}
-
 Backend&
 LoadBackend()
 {
     // Where it throws, the next call tries again.
     static Backend& backend = OpenBackend();
     return backend;
-}
-
-std::unique_ptr<Model>
-LoadModel(const std::string& path, const std::string& device)
-{
-    StoredModel stored = ReadModelFile(path);
-    if (stored.config.type != ModelType::LSTM_AUTOENCODER)
-    {
-        throw std::runtime_error("model file " + path + ": expected one that sees windows");
-    }
-    return LoadBackend().Load(std::move(stored), path, device);
 }
 
 } // namespace ns3::neural

@@ -23,11 +23,14 @@ class FrozenLstm
     explicit FrozenLstm(const std::vector<at::Tensor>& parameters);
     ~FrozenLstm();
 
+    /** @return what inputs [rows, inputs] add to the gates of the first layer, [rows, 4 hidden] */
+    at::Tensor GatesOf(const at::Tensor& inputs) const;
+
     /**
-     * @param inputs [steps, windows, inputs]
+     * @param firstGates of GatesOf(), [steps, windows, 4 hidden]
      * @return outputs of the last layer from state 0, [steps, windows, hidden]
      */
-    at::Tensor Run(at::Tensor inputs) const;
+    at::Tensor Run(const at::Tensor& firstGates) const;
 
   private:
     struct Layer;

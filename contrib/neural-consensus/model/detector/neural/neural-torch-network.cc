@@ -1,7 +1,6 @@
 #include "neural-torch-network.h"
 
 #include "neural-torch-frozen-lstm.h"
-#include "neural-torch-lstm.h"
 
 #include <map>
 #include <optional>
@@ -30,6 +29,17 @@ torch::nn::Linear
 MakeLinear(std::size_t inputs, std::size_t outputs)
 {
     return torch::nn::Linear(static_cast<int64_t>(inputs), static_cast<int64_t>(outputs));
+}
+
+/** Model files name the two halves of the GRU as if they were linear layers. */
+std::string
+NameInFile(const std::string& parameter)
+{
+    static const std::map<std::string, std::string> names{{"gru.weight_ih_l0", "gates.weight"},
+                                                          {"gru.bias_ih_l0", "gates.bias"},
+                                                          {"gru.weight_hh_l0", "recurrence.weight"},
+                                                          {"gru.bias_hh_l0", "recurrence.bias"}};
+    return names.contains(parameter) ? names.at(parameter) : parameter;
 }
 
 } // namespace
@@ -80,23 +90,10 @@ Network::Network(const ModelConfig& config, const c10::Device& device)
     m_layers->to(device);
 }
 
-void
-Network::Freeze()
-{
-    m_layers->eval();
-    if (m_layers->toLatent->weight.is_cpu())
-    {
-        m_layers->frozenEncoder.emplace(m_layers->encoder->all_weights());
-        m_layers->frozenDecoder.emplace(m_layers->decoder->all_weights());
-    }
-}
-
 torch::Tensor
 Network::Encode(const torch::Tensor& windows)
 {
-    const auto& frozen = m_layers->frozenEncoder;
-    return m_layers->toLatent->forward(
-        (frozen ? frozen->Run(windows) : RunLstm(m_layers->encoder, windows))[-1]);
+    return m_layers->toLatent->forward(std::get<0>(m_layers->encoder->forward(windows))[-1]);
 }
 
 torch::Tensor
@@ -108,10 +105,51 @@ Network::Classify(const torch::Tensor& latent)
 torch::Tensor
 Network::Decode(const torch::Tensor& latent)
 {
+    const auto atEachStep = [this](const torch::Tensor& each) {
+        return each.expand({m_layers->rows, -1, -1});
+    };
     const auto& frozen = m_layers->frozenDecoder;
     return m_layers->toFeatures->forward(
-        frozen ? frozen->Run(latent.expand({m_layers->rows, -1, -1}))
-               : RunLstmOnConstant(m_layers->decoder, latent, m_layers->rows));
+        frozen ? frozen->Run(atEachStep(frozen->GatesOf(latent)))
+               : std::get<0>(m_layers->decoder->forward(atEachStep(latent))));
+}
+
+void
+Network::Freeze()
+{
+    m_layers->eval();
+    if (m_layers->toLatent->weight.is_cpu())
+    {
+        m_layers->frozenEncoder.emplace(m_layers->encoder->all_weights());
+        m_layers->frozenDecoder.emplace(m_layers->decoder->all_weights());
+    }
+}
+
+std::size_t
+Network::DerivedValues() const
+{
+    return m_layers->frozenEncoder ? 4 * m_layers->encoder->options.hidden_size() : 0;
+}
+
+torch::Tensor
+Network::Prepare(const torch::Tensor& rows) const
+{
+    const auto& frozen = m_layers->frozenEncoder;
+    return frozen ? torch::cat({rows, frozen->GatesOf(rows)}, 1) : rows;
+}
+
+std::pair<torch::Tensor, torch::Tensor>
+Network::Score(const torch::Tensor& windows, bool wantsErrors)
+{
+    const int64_t features = m_layers->encoder->options.input_size();
+    const torch::Tensor all = windows.transpose(0, 1).to(m_layers->toLatent->weight.device());
+    const torch::Tensor rows = all.slice(2, 0, features);
+    const auto& frozen = m_layers->frozenEncoder;
+    const torch::Tensor latent =
+        frozen ? m_layers->toLatent->forward(frozen->Run(all.slice(2, features))[-1])
+               : Encode(rows);
+    return {Classify(latent).cpu(),
+            wantsErrors ? ReconstructionError(rows, Decode(latent)).cpu() : torch::Tensor()};
 }
 
 torch::nn::Module&
@@ -162,7 +200,8 @@ StoreParameters(const torch::nn::Module& network)
     {
         const auto values = parameter.value().detach().cpu().contiguous();
         const float* data = values.data_ptr<float>();
-        tensors.push_back({parameter.key(), values.sizes().vec(), {data, data + values.numel()}});
+        tensors.push_back(
+            {NameInFile(parameter.key()), values.sizes().vec(), {data, data + values.numel()}});
     }
     return tensors;
 }
@@ -184,13 +223,13 @@ RestoreParameters(torch::nn::Module& network, const std::vector<StoredTensor>& t
     }
     for (auto& parameter : parameters)
     {
-        const auto found = byName.find(parameter.key());
+        const std::string name = NameInFile(parameter.key());
+        const auto found = byName.find(name);
         if (found == byName.end() || found->second->shape != parameter.value().sizes().vec())
         {
             std::ostringstream shape;
             shape << parameter.value().sizes();
-            throw std::invalid_argument("expected a tensor " + parameter.key() + " of shape " +
-                                        shape.str());
+            throw std::invalid_argument("expected a tensor " + name + " of shape " + shape.str());
         }
         auto values = found->second->values;
         parameter.value().copy_(torch::from_blob(values.data(), found->second->shape));
@@ -210,7 +249,8 @@ FindDevice(const std::string& name)
     }
     if (!torch::cuda::is_available())
     {
-        throw std::runtime_error("device cuda: LibTorch finds none, expected cpu");
+        throw std::runtime_error("--device=cuda: expected a GPU and a LibTorch that was built for "
+                                 "CUDA, but this one finds no GPU");
     }
     return torch::kCUDA;
 }

@@ -5,6 +5,7 @@
 
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace at
@@ -39,9 +40,6 @@ class Network
      */
     Network(const ModelConfig& config, const c10::Device& device);
 
-    /** Ends the training: on the CPU, the network then scores faster, with the present weights. */
-    void Freeze();
-
     /** @return latent vectors, [windows, latent], of normalised windows. */
     at::Tensor Encode(const at::Tensor& windows);
 
@@ -50,6 +48,21 @@ class Network
 
     /** @return windows as reconstructed, [rows, windows, features]. */
     at::Tensor Decode(const at::Tensor& latent);
+
+    /** Ends the training: on the CPU, Score() is then faster, with the present weights. */
+    void Freeze();
+
+    /** @return how many values Prepare() appends to a row */
+    std::size_t DerivedValues() const;
+
+    /** @return normalised rows [rows, features], each with what all its windows need of it */
+    at::Tensor Prepare(const at::Tensor& rows) const;
+
+    /**
+     * @param windows of prepared rows, [windows, rows, values], on the CPU
+     * @return on the CPU: their logits, and if wanted their errors of reconstruction
+     */
+    std::pair<at::Tensor, at::Tensor> Score(const at::Tensor& windows, bool wantsErrors);
 
     /** @return what holds the parameters, and switches between training and scoring. */
     torch::nn::Module& Modules();

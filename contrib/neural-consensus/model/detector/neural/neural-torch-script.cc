@@ -108,9 +108,9 @@ class ScriptScorer : public PeerScorer
 {
   public:
     ScriptScorer(torch::jit::Module module, std::string path)
-        : m_module(std::move(module)),
+        : PeerScorer(ConfigOf(module)),
+          m_module(std::move(module)),
           m_path(std::move(path)),
-          m_config(ConfigOf(m_module)),
           m_width(m_config.Inputs().size())
     {
         m_module.eval();
@@ -119,19 +119,8 @@ class ScriptScorer : public PeerScorer
         Run({0, 1}, rows.data(), m_states); // whether it keeps to its word
     }
 
-    const ModelConfig& Config() const override
-    {
-        return m_config;
-    }
-
-    const Calibration& GetCalibration() const override
-    {
-        return m_calibration;
-    }
-
     void SetPeerCount(std::size_t peers) override
     {
-        m_taken.resize(peers);
         m_states.Resize(peers, m_config.hidden);
         m_earlier.Resize(peers, m_config.hidden);
         m_logits.Resize(peers, CLASS_COUNT);
@@ -139,13 +128,7 @@ class ScriptScorer : public PeerScorer
 
     void Forget(uint32_t peer) override
     {
-        m_taken[peer] = 0;
         std::fill_n(m_states.values.data() + peer * m_states.width, m_states.width, 0.0F);
-    }
-
-    bool IsReady(uint32_t peer) const override
-    {
-        return m_taken[peer] >= m_config.window;
     }
 
     void Take(const std::vector<uint32_t>& peers, const float* rows) override
@@ -154,15 +137,16 @@ class ScriptScorer : public PeerScorer
         m_earlier.Put(peers, m_states.Of(peers));
         m_states.Put(peers, states);
         m_logits.Put(peers, logits);
-        for (const uint32_t peer : peers)
-        {
-            ++m_taken[peer];
-        }
     }
 
     void Score(const std::vector<uint32_t>& peers, Wanted, Scores* scores) override
     {
         Tell(m_logits.Of(peers), scores);
+    }
+
+    bool CanPeek() const override
+    {
+        return true;
     }
 
     void Peek(const std::vector<uint32_t>& peers, const float* rows, Scores* scores) override
@@ -213,12 +197,9 @@ class ScriptScorer : public PeerScorer
 
     torch::jit::Module m_module;
     std::string m_path;
-    ModelConfig m_config;
-    Calibration m_calibration; //!< nothing was measured
-    std::size_t m_width;       //!< features of a row
-    std::vector<uint64_t> m_taken;
-    Kept m_states;  //!< after the last row of each peer
-    Kept m_earlier; //!< before it
+    std::size_t m_width; //!< features of a row
+    Kept m_states;       //!< after the last row of each peer
+    Kept m_earlier;      //!< before it
     Kept m_logits;
 };
 

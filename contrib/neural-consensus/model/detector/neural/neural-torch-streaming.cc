@@ -1,6 +1,5 @@
 #include "neural-torch-streaming.h"
 
-#include "neural-torch-gru.h"
 #include "neural-torch-network.h"
 
 #include <cmath>
@@ -25,14 +24,13 @@ class StreamingNetwork::Layers : public torch::nn::Module
   public:
     Layers(const ModelConfig& config, const Normaliser& normaliser)
         : dropout(config.dropout),
-          mean(ToTensor(normaliser.Mean())),
-          factor(ToTensor(normaliser.Scale()).reciprocal())
+          mean(register_buffer("mean", ToTensor(normaliser.Mean()))),
+          factor(register_buffer("factor", ToTensor(normaliser.Scale()).reciprocal()))
     {
         const auto features = static_cast<int64_t>(config.Inputs().size());
         const auto hidden = static_cast<int64_t>(config.hidden);
         input = register_module("input", torch::nn::Linear(features, hidden));
-        gates = register_module("gates", torch::nn::Linear(hidden, 3 * hidden));
-        recurrence = register_module("recurrence", torch::nn::Linear(hidden, 3 * hidden));
+        gru = register_module("gru", torch::nn::GRU(hidden, hidden));
         classifier = torch::nn::Sequential(MakeClassifier(config.hidden, config));
         register_module("classifier", classifier);
         healthy = register_parameter("healthy", torch::zeros({features}), false);
@@ -43,16 +41,18 @@ class StreamingNetwork::Layers : public torch::nn::Module
     torch::Tensor mean;   //!< of the features
     torch::Tensor factor; //!< one over their scale
     torch::nn::Linear input{nullptr};
-    torch::nn::Linear gates{nullptr};
-    torch::nn::Linear recurrence{nullptr};
+    torch::nn::GRU gru{nullptr};
     torch::nn::Sequential classifier{nullptr};
     torch::Tensor healthy;   //!< mean of healthy rows, normalised
     torch::Tensor whitening; //!< brings their covariance to 1
 };
 
-StreamingNetwork::StreamingNetwork(const ModelConfig& config, const Normaliser& normaliser)
+StreamingNetwork::StreamingNetwork(const ModelConfig& config,
+                                   const Normaliser& normaliser,
+                                   const c10::Device& device)
     : m_layers(std::make_shared<Layers>(config, normaliser))
 {
+    m_layers->to(device);
 }
 
 void
@@ -68,15 +68,10 @@ StreamingNetwork::Normalise(torch::Tensor& rows) const
 }
 
 torch::Tensor
-StreamingNetwork::Run(const torch::Tensor& rows,
-                      const torch::Tensor& state,
-                      const torch::Tensor& fresh)
+StreamingNetwork::Run(const torch::Tensor& rows, const torch::Tensor& state)
 {
     const torch::Tensor seen = m_layers->input->forward(rows).relu_();
-    return RunGru(m_layers->gates->forward(seen),
-                  state,
-                  fresh,
-                  {m_layers->recurrence->weight, m_layers->recurrence->bias});
+    return std::get<0>(m_layers->gru->forward(seen, state.unsqueeze(0)));
 }
 
 torch::Tensor

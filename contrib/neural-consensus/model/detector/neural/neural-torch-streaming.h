@@ -10,6 +10,11 @@ namespace at
 class Tensor;
 }
 
+namespace c10
+{
+struct Device;
+}
+
 namespace torch::nn
 {
 class Module;
@@ -29,8 +34,11 @@ class StreamingNetwork
     /**
      * @param config sizes
      * @param normaliser of the features
+     * @param device to put the parameters on
      */
-    StreamingNetwork(const ModelConfig& config, const Normaliser& normaliser);
+    StreamingNetwork(const ModelConfig& config,
+                     const Normaliser& normaliser,
+                     const c10::Device& device);
 
     /** Normaliser::Apply() for [..., features], in place. */
     void Normalise(at::Tensor& rows) const;
@@ -38,10 +46,9 @@ class StreamingNetwork
     /**
      * @param rows normalised, [ticks, pairs, features]
      * @param state before the first tick, [pairs, hidden]
-     * @param fresh [ticks, pairs], bytes: 1 where a pair begins anew
      * @return states after each tick, [ticks, pairs, hidden]
      */
-    at::Tensor Run(const at::Tensor& rows, const at::Tensor& state, const at::Tensor& fresh);
+    at::Tensor Run(const at::Tensor& rows, const at::Tensor& state);
 
     /** @return logits, [..., classes], of states */
     at::Tensor Classify(const at::Tensor& states);

@@ -8,10 +8,18 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <utility>
 #include <vector>
 
 namespace ns3::neural
 {
+
+/** An observer and a peer that it watches, by the ids of their hosts. */
+struct PeerPair
+{
+    uint32_t observer{0};
+    uint32_t peer{0};
+};
 
 /**
  * A trained model at work: rows of many peers in, scores out, and between them what it remembers of
@@ -29,20 +37,27 @@ class PeerScorer
     virtual ~PeerScorer() = default;
 
     /** @return type and sizes the model was trained with */
-    virtual const ModelConfig& Config() const = 0;
+    const ModelConfig& Config() const
+    {
+        return m_config;
+    }
 
     /** @return what was measured of it after training */
-    virtual const Calibration& GetCalibration() const = 0;
+    const Calibration& GetCalibration() const
+    {
+        return m_calibration;
+    }
 
     /** Remembers so many peers from now on; nothing is known of those that are new. */
     virtual void SetPeerCount(std::size_t peers) = 0;
 
+    /** Says whom a number stands for, in a simulation. */
+    virtual void Introduce(uint32_t /* peer */, PeerPair /* pair */)
+    {
+    }
+
     /** Forgets all about a peer, as after a restart of its observer. */
     virtual void Forget(uint32_t peer) = 0;
-
-    /** @return whether the peer has been seen for long enough to be judged: Config().window ticks
-     */
-    virtual bool IsReady(uint32_t peer) const = 0;
 
     /** Takes the rows of a tick. */
     virtual void Take(const std::vector<uint32_t>& peers, const float* rows) = 0;
@@ -55,7 +70,7 @@ class PeerScorer
     };
 
     /**
-     * Scores peers as of the last tick.
+     * Scores peers as of the last tick. Each has been seen for Config().window ticks or more.
      * @param peers whom
      * @param wanted what of the scores
      * @param scores takes one for each of them
@@ -66,13 +81,27 @@ class PeerScorer
      * Scores peers, classes alone, as if these rows had come in place of the last tick's; remembers
      * nothing of it.
      */
-    virtual void Peek(const std::vector<uint32_t>& peers, const float* rows, Scores* scores) = 0;
+    virtual void Peek(const std::vector<uint32_t>& /* peers */,
+                      const float* /* rows */,
+                      Scores* /* scores */)
+    {
+    }
 
     /** @return whether a detector may call Peek(); if not, the model gets one batch a tick */
     virtual bool CanPeek() const
     {
-        return true;
+        return false;
     }
+
+  protected:
+    explicit PeerScorer(ModelConfig config, const Calibration& calibration = {})
+        : m_config(std::move(config)),
+          m_calibration(calibration)
+    {
+    }
+
+    ModelConfig m_config;
+    Calibration m_calibration;
 };
 
 } // namespace ns3::neural

@@ -3,11 +3,15 @@
 
 #include "batch-scorer.h"
 #include "child-process.h"
+#include "model-file.h"
+#include "resolved-detector.h"
 #include "shipped-file.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <cstring>
-#include <sstream>
+#include <nlohmann/json.hpp>
+#include <span>
 
 namespace ns3::neural
 {
@@ -45,52 +49,119 @@ AnswerOf(ChildProcess& child, ChildProcess::Seconds limit)
     return message.substr(1);
 }
 
+template <typename Range>
+std::string_view
+BytesOf(const Range& values)
+{
+    const auto bytes = std::as_bytes(std::span(values));
+    return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
+}
+
+/** A model with a state gets single rows, and gets them from a peer's first tick on. */
 class PythonScorer : public BatchScorer
 {
   public:
-    PythonScorer(std::string path,
-                 std::unique_ptr<ChildProcess> child,
-                 ChildProcess::Seconds limit,
-                 const std::vector<std::string>& features,
-                 std::size_t window,
-                 const Holds& holds)
-        : BatchScorer(features, window),
+    PythonScorer(std::string path, std::unique_ptr<ChildProcess> child, const nlohmann::json& model)
+        : BatchScorer(model.at("features").get<std::vector<std::string>>(),
+                      model.at("ticks").get<std::size_t>(),
+                      model.at("is_central").get<bool>() ? Sight::CLUSTER : Sight::PAIR),
           m_path(std::move(path)),
           m_child(std::move(child)),
-          m_limit(limit)
+          m_limit(model.at("timeout").get<double>()),
+          m_stateSize(model.at("state_size").get<std::size_t>())
     {
-        m_calibration.holds = holds;
+        m_config.window = model.at("window").get<std::size_t>();
+        if (const auto like = model.at("reports_like").get<std::string>(); !like.empty())
+        {
+            m_calibration = ReadModelFile(ModelFileIn(like)).calibration;
+        }
+        for (const nlohmann::json& hold : model.at("holds_s"))
+        {
+            SetHold(m_calibration.holds,
+                    hold.at(0).get<std::string>(),
+                    hold.at(1).get<std::string>());
+        }
     }
 
-    const Calibration& GetCalibration() const override
+    void SetPeerCount(std::size_t peers) override
     {
-        return m_calibration;
+        BatchScorer::SetPeerCount(peers);
+        m_states.resize(peers, std::vector<float>(m_stateSize));
+        m_latest.resize(peers);
     }
 
-    void Score(const std::vector<uint32_t>& peers, Wanted wanted, Scores* scores) override
+    void Forget(uint32_t peer) override
     {
-        Naming(m_path, [&] { BatchScorer::Score(peers, wanted, scores); });
+        BatchScorer::Forget(peer);
+        std::ranges::fill(m_states[peer], 0);
+    }
+
+    void Take(const std::vector<uint32_t>& peers, const float* rows) override
+    {
+        BatchScorer::Take(peers, rows);
+        if (m_stateSize > 0)
+        {
+            Ask(peers);
+        }
+    }
+
+    void Score(const std::vector<uint32_t>& peers, Wanted /* wanted */, Scores* scores) override
+    {
+        if (m_stateSize == 0)
+        {
+            Ask(peers);
+        }
+        std::ranges::transform(peers, scores, [this](uint32_t peer) { return m_latest[peer]; });
     }
 
     std::vector<Scores> ScoreBatch(const FeatureBatch& batch) override
     {
-        const std::size_t size = batch.peers * batch.ticks * batch.features * sizeof(float);
-        m_child->Send({reinterpret_cast<const char*>(batch.values), size}, m_limit);
+        std::string request(
+            BytesOf(std::span(batch.values, batch.peers * batch.ticks * batch.features)));
+        for (const uint32_t peer : m_asked)
+        {
+            request += BytesOf(m_states[peer]);
+        }
+        m_child->Send(request.append(BytesOf(batch.pairs)), m_limit);
         const std::string answer = AnswerOf(*m_child, m_limit);
-        constexpr std::size_t ROW = sizeof(Scores::probability);
-        std::vector<Scores> scores(answer.size() / ROW);
+        std::vector<float> values(batch.peers * (CLASS_COUNT + CAUSE_COUNT + 1 + m_stateSize));
+        std::memcpy(values.data(), answer.data(), std::min(answer.size(), BytesOf(values).size()));
+        const float* next = values.data();
+        const auto take = [&next](std::size_t count) {
+            return std::span(std::exchange(next, next + count), count);
+        };
+        std::vector<Scores> scores(batch.peers);
         for (std::size_t i = 0; i < scores.size(); ++i)
         {
-            std::memcpy(scores[i].probability.data(), &answer[i * ROW], ROW);
+            std::ranges::copy(take(CLASS_COUNT), scores[i].probability.begin());
+            const auto causes = take(CAUSE_COUNT);
+            scores[i].cause =
+                std::ranges::max(causes) > 0 ? LikeliestCause(causes.data()) : FailureCause::NONE;
+            scores[i].anomaly = take(1).front();
+            std::ranges::copy(take(m_stateSize), m_states[m_asked[i]].begin());
         }
         return scores;
     }
 
   private:
+    void Ask(const std::vector<uint32_t>& peers)
+    {
+        m_asked = peers;
+        std::vector<Scores> scores(peers.size());
+        Naming(m_path, [&] { BatchScorer::Score(peers, Wanted::ALL, scores.data()); });
+        for (std::size_t i = 0; i < peers.size(); ++i)
+        {
+            m_latest[peers[i]] = scores[i];
+        }
+    }
+
     std::string m_path;
     std::unique_ptr<ChildProcess> m_child;
     ChildProcess::Seconds m_limit; //!< for a batch
-    Calibration m_calibration;
+    std::size_t m_stateSize;
+    std::vector<std::vector<float>> m_states; //!< by peer
+    std::vector<Scores> m_latest;             //!< likewise
+    std::vector<uint32_t> m_asked;            //!< the peers of the present batch
 };
 
 } // namespace
@@ -102,25 +173,8 @@ StartPythonScorer(const std::string& path)
     return Naming(path, [&] {
         auto child = std::make_unique<ChildProcess>(
             std::vector<std::string>{"python3", "-Bu", ShippedFile("model_host.py"), path});
-        std::istringstream description(AnswerOf(*child, TIME_TO_LOAD));
-        double limit = 0;
-        std::size_t window = 0;
-        description >> limit >> window;
-        std::vector<std::string> features;
-        Holds holds{};
-        for (std::string word; description >> word;)
-        {
-            const std::size_t equals = word.find('=');
-            equals == std::string::npos
-                ? features.push_back(word)
-                : SetHold(holds, word.substr(0, equals), word.substr(equals + 1));
-        }
-        return std::make_unique<PythonScorer>(path,
-                                              std::move(child),
-                                              ChildProcess::Seconds(limit),
-                                              features,
-                                              window,
-                                              holds);
+        const auto model = nlohmann::json::parse(AnswerOf(*child, TIME_TO_LOAD));
+        return std::make_unique<PythonScorer>(path, std::move(child), model);
     });
 }
 

@@ -7,7 +7,6 @@
 #include "python-scorer.h"
 #include "shipped-file.h"
 #include "streaming-scorer.h"
-#include "window-scorer.h"
 
 #include <array>
 #include <boost/algorithm/string/predicate.hpp>
@@ -75,12 +74,9 @@ LoadScorer(const std::string& path, const std::string& device)
         return StartPythonScorer(OwnOrShippedFile(path)); // which chooses its device itself
     }
     const bool isScript = IsScript(path);
-    StoredModel stored = isScript ? StoredModel() : ReadModelFile(path);
-    if (!isScript && stored.config.type == ModelType::LSTM_AUTOENCODER)
-    {
-        return std::make_unique<WindowScorer>(LoadBackend().Load(std::move(stored), path, device));
-    }
-    if (device != "cpu")
+    const StoredModel stored = isScript ? StoredModel() : ReadModelFile(path);
+    const bool isLstm = !isScript && stored.config.type == ModelType::LSTM_AUTOENCODER;
+    if (!isLstm && device != "cpu")
     {
         std::cerr << "The model " << path << " runs on the processor, not on " << device
                   << ": only the type lstm-autoencoder uses a GPU" << std::endl;
@@ -91,7 +87,7 @@ LoadScorer(const std::string& path, const std::string& device)
     }
     try
     {
-        return MakeStreamingScorer(std::move(stored));
+        return isLstm ? LoadBackend().LoadLstm(stored, device) : MakeStreamingScorer(stored);
     }
     catch (const std::invalid_argument& e)
     {

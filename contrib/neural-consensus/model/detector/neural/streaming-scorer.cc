@@ -143,50 +143,39 @@ LowerTriangle(Values square, std::size_t width)
 class StreamingScorer : public PeerScorer
 {
   public:
-    explicit StreamingScorer(StoredModel stored)
-        : m_stored(std::move(stored)),
-          m_width(m_stored.normaliser.Mean().size()),
-          m_hidden(m_stored.config.hidden),
-          m_input(m_stored, "input", m_width, m_hidden),
-          m_gates(m_stored, "gates", m_hidden, 3 * m_hidden),
-          m_recurrence(m_stored, "recurrence", m_hidden, 3 * m_hidden),
-          m_healthy(Find(m_stored, "healthy", {m_width})),
-          m_whitening(LowerTriangle(Find(m_stored, "whitening", {m_width, m_width}), m_width))
+    explicit StreamingScorer(const StoredModel& stored)
+        : PeerScorer(stored.config, stored.calibration),
+          m_normaliser(stored.normaliser),
+          m_width(m_normaliser.Mean().size()),
+          m_hidden(m_config.hidden),
+          m_input(stored, "input", m_width, m_hidden),
+          m_gates(stored, "gates", m_hidden, 3 * m_hidden),
+          m_recurrence(stored, "recurrence", m_hidden, 3 * m_hidden),
+          m_healthy(Find(stored, "healthy", {m_width})),
+          m_whitening(LowerTriangle(Find(stored, "whitening", {m_width, m_width}), m_width))
     {
         std::size_t inputs = m_hidden;
-        std::vector<std::size_t> sizes = m_stored.config.classifier;
-        sizes.push_back(m_stored.config.Outputs());
+        std::vector<std::size_t> sizes = m_config.classifier;
+        sizes.push_back(m_config.Outputs());
         for (std::size_t layer = 0; layer < sizes.size(); ++layer)
         {
             // In training, a hidden layer is three modules: linear, ReLU, dropout.
-            m_classifier.emplace_back(m_stored,
+            m_classifier.emplace_back(stored,
                                       "classifier." + std::to_string(3 * layer),
                                       inputs,
                                       sizes[layer]);
             inputs = sizes[layer];
         }
-        m_classifier.back().Shift(m_stored.calibration.classOffsets);
+        m_classifier.back().Shift(m_calibration.classOffsets);
         constexpr std::size_t OTHERS = 8; // input, gates, recurrence, healthy, whitening
-        if (m_stored.tensors.size() != OTHERS + 2 * m_classifier.size())
+        if (stored.tensors.size() != OTHERS + 2 * m_classifier.size())
         {
             throw std::invalid_argument("expected the tensors of the model's sizes alone");
         }
-        m_stored.tensors.clear();
-    }
-
-    const ModelConfig& Config() const override
-    {
-        return m_stored.config;
-    }
-
-    const Calibration& GetCalibration() const override
-    {
-        return m_stored.calibration;
     }
 
     void SetPeerCount(std::size_t peers) override
     {
-        m_taken.resize(peers);
         m_rows.resize(peers * m_width);
         m_states.resize(peers * m_hidden);
         m_earlier.resize(peers * m_hidden);
@@ -194,13 +183,7 @@ class StreamingScorer : public PeerScorer
 
     void Forget(uint32_t peer) override
     {
-        m_taken[peer] = 0;
         std::fill_n(m_states.data() + peer * m_hidden, m_hidden, 0.0F);
-    }
-
-    bool IsReady(uint32_t peer) const override
-    {
-        return m_taken[peer] >= m_stored.config.window;
     }
 
     void Take(const std::vector<uint32_t>& peers, const float* rows) override
@@ -209,11 +192,10 @@ class StreamingScorer : public PeerScorer
         {
             float* row = m_rows.data() + peer * m_width;
             float* state = m_states.data() + peer * m_hidden;
-            m_stored.normaliser.Apply(rows, row, 1);
+            m_normaliser.Apply(rows, row, 1);
             std::copy_n(state, m_hidden, m_earlier.data() + peer * m_hidden);
             Advance(row, state);
             std::copy(m_after.begin(), m_after.end(), state);
-            ++m_taken[peer];
             rows += m_width;
         }
     }
@@ -229,12 +211,17 @@ class StreamingScorer : public PeerScorer
         }
     }
 
+    bool CanPeek() const override
+    {
+        return true;
+    }
+
     void Peek(const std::vector<uint32_t>& peers, const float* rows, Scores* scores) override
     {
         Values row(m_width);
         for (const uint32_t peer : peers)
         {
-            m_stored.normaliser.Apply(rows, row.data(), 1);
+            m_normaliser.Apply(rows, row.data(), 1);
             Advance(row.data(), m_earlier.data() + peer * m_hidden);
             Classify(m_after.data(), *scores);
             scores->anomaly = 0;
@@ -278,7 +265,7 @@ class StreamingScorer : public PeerScorer
             values = outputs.data();
         }
         scores.cause =
-            m_stored.config.hasCauses ? LikeliestCause(values + CLASS_COUNT) : FailureCause::NONE;
+            m_config.hasCauses ? LikeliestCause(values + CLASS_COUNT) : FailureCause::NONE;
         const float most = *std::max_element(values, values + CLASS_COUNT);
         float sum = 0;
         for (std::size_t i = 0; i < CLASS_COUNT; ++i)
@@ -304,7 +291,7 @@ class StreamingScorer : public PeerScorer
         return squares / static_cast<float>(m_width);
     }
 
-    StoredModel m_stored; //!< without tensors
+    Normaliser m_normaliser;
     std::size_t m_width;  //!< features of a row
     std::size_t m_hidden; //!< size of a state
     Dense m_input;
@@ -314,10 +301,9 @@ class StreamingScorer : public PeerScorer
     Values m_healthy;   //!< mean of healthy rows, normalised
     Matrix m_whitening; //!< brings their covariance to 1
 
-    std::vector<uint64_t> m_taken; //!< rows of each peer since it was forgotten
-    Values m_rows;                 //!< the last one of each peer, normalised
-    Values m_states;               //!< after it
-    Values m_earlier;              //!< before it
+    Values m_rows;    //!< the last row of each peer, normalised
+    Values m_states;  //!< after it
+    Values m_earlier; //!< before it
 
     // Of one row.
     Values m_seen;
@@ -332,9 +318,9 @@ class StreamingScorer : public PeerScorer
 } // namespace
 
 std::unique_ptr<PeerScorer>
-MakeStreamingScorer(StoredModel stored)
+MakeStreamingScorer(const StoredModel& stored)
 {
-    return std::make_unique<StreamingScorer>(std::move(stored));
+    return std::make_unique<StreamingScorer>(stored);
 }
 
 } // namespace ns3::neural

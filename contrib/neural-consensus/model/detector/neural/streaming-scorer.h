@@ -18,7 +18,7 @@ namespace ns3::neural
  * @param stored the model
  * @throws std::invalid_argument where tensors are not those of its sizes
  */
-std::unique_ptr<PeerScorer> MakeStreamingScorer(StoredModel stored);
+std::unique_ptr<PeerScorer> MakeStreamingScorer(const StoredModel& stored);
 
 } // namespace ns3::neural
 

@@ -1,33 +1,17 @@
 #include "window-scorer.h"
 
-#include "model-config.h"
-#include "neural-backend.h"
-
 #include <algorithm>
-#include <utility>
 
 namespace ns3::neural
 {
 
-WindowScorer::WindowScorer(std::unique_ptr<Model> model)
-    : m_model(std::move(model)),
-      m_width(m_model->Config().Inputs().size()),
-      m_length(m_model->WindowLength())
+WindowScorer::WindowScorer(const ModelConfig& config,
+                           const Calibration& calibration,
+                           std::size_t derived)
+    : PeerScorer(config, calibration),
+      m_width(config.Inputs().size() + derived),
+      m_length(config.window)
 {
-}
-
-WindowScorer::~WindowScorer() = default;
-
-const ModelConfig&
-WindowScorer::Config() const
-{
-    return m_model->Config();
-}
-
-const Calibration&
-WindowScorer::GetCalibration() const
-{
-    return m_model->GetCalibration();
 }
 
 void
@@ -41,12 +25,6 @@ void
 WindowScorer::Forget(uint32_t peer)
 {
     m_taken[peer] = 0;
-}
-
-bool
-WindowScorer::IsReady(uint32_t peer) const
-{
-    return m_taken[peer] >= m_length;
 }
 
 void
@@ -80,14 +58,7 @@ void
 WindowScorer::Score(const std::vector<uint32_t>& peers, Wanted wanted, Scores* scores)
 {
     Gather(peers);
-    if (wanted == Wanted::ALL)
-    {
-        m_model->Forward(m_windows.data(), peers.size(), scores);
-    }
-    else
-    {
-        m_model->Classify(m_windows.data(), peers.size(), scores);
-    }
+    Forward(peers, m_windows.data(), wanted, scores);
 }
 
 void
@@ -100,7 +71,7 @@ WindowScorer::Peek(const std::vector<uint32_t>& peers, const float* rows, Scores
                     m_width,
                     m_windows.data() + ((i + 1) * m_length - 1) * m_width);
     }
-    m_model->Classify(m_windows.data(), peers.size(), scores);
+    Forward(peers, m_windows.data(), Wanted::CLASSES, scores);
 }
 
 } // namespace ns3::neural

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "model/detector/neural/peer-scorer.h"
 #include "model/environment/host/nanos.h"
 #include "neural-suspicion-rule.h"
 
@@ -60,7 +61,7 @@ NeuralFailureDetector::ClassifierRule::OnArrival(std::size_t index,
         CheckSilence(index); // waits for the next one
     }
     Target& target = m_detector.m_targets[index];
-    if (!m_detector.m_service->CanPeek())
+    if (!m_detector.m_service->GetScorer().CanPeek())
     {
         const auto now = m_detector.m_observer->GetClock()->Monotonic();
         const auto silence = now - std::exchange(watch.lastArrival, now);
@@ -103,7 +104,7 @@ NeuralFailureDetector::ClassifierRule::OnScores(std::size_t index,
         return;
     }
     m_detector.Trust(target, level);
-    if (m_detector.m_service->CanPeek() && m_watches[index].overdue.IsExpired())
+    if (m_detector.m_service->GetScorer().CanPeek() && m_watches[index].overdue.IsExpired())
     {
         CheckOverdue(index);
     }
@@ -113,7 +114,7 @@ bool
 NeuralFailureDetector::ClassifierRule::LookAt(std::size_t index)
 {
     Watch& watch = m_watches[index];
-    if (watch.ticks < m_detector.m_service->GetWarmUp())
+    if (watch.ticks < m_detector.m_service->GetScorer().Config().window)
     {
         return false;
     }

@@ -3,7 +3,7 @@
 
 #include "model/detector/diagnosis/class-reporter.h"
 #include "model/detector/diagnosis/unfamiliarity.h"
-#include "model/detector/neural/calibration.h"
+#include "model/detector/neural/peer-scorer.h"
 #include "neural-failure-detector.h"
 #include "neural-observer.h"
 
@@ -22,8 +22,9 @@ void
 NeuralFailureDetector::StartClasses()
 {
     const auto peers = static_cast<double>(std::max<std::size_t>(m_targets.size(), 1));
-    m_reporters.assign(m_targets.size(),
-                       neural::ClassReporter(m_service->GetCalibration(), m_falseAlarms / peers));
+    m_reporters.assign(
+        m_targets.size(),
+        neural::ClassReporter(m_service->GetScorer().GetCalibration(), m_falseAlarms / peers));
     m_unfamiliarity = std::make_unique<neural::Unfamiliarity>(m_targets.size());
     for (Target& target : m_targets)
     {
@@ -40,8 +41,8 @@ NeuralFailureDetector::ReportTick(std::size_t index, Time tick, const neural::Sc
     verdict.observer = m_observer->GetObserver();
     verdict.target = target.host;
     verdict.scores = scores;
-    verdict.tickClass =
-        neural::NameClass(scores.probability, m_service->GetCalibration().namingOffsets);
+    verdict.tickClass = neural::NameClass(scores.probability,
+                                          m_service->GetScorer().GetCalibration().namingOffsets);
     m_reporters[index].Take(scores);
     Report(target, Decided(index, verdict));
 }
@@ -118,13 +119,13 @@ NeuralFailureDetector::Report(Target& target, NeuralVerdict verdict)
 double
 NeuralFailureDetector::GetAnomalyThreshold() const
 {
-    return m_service->GetCalibration().anomalyThreshold;
+    return m_service->GetScorer().GetCalibration().anomalyThreshold;
 }
 
 neural::Holds
 NeuralFailureDetector::GetHolds() const
 {
-    neural::Holds holds = m_service->GetCalibration().holds;
+    neural::Holds holds = m_service->GetScorer().GetCalibration().holds;
     for (const auto& [cause, time] : m_resolved.holds)
     {
         neural::SetHold(holds, cause, time);

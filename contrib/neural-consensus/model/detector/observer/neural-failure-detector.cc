@@ -6,6 +6,7 @@
 #include "model/detector/diagnosis/unfamiliarity.h"
 #include "model/detector/features/panel-columns.h"
 #include "model/detector/forecast/observer-record.h"
+#include "model/detector/neural/peer-scorer.h"
 #include "model/environment/host/nanos.h"
 #include "neural-observer.h"
 #include "neural-suspicion-rule.h"
@@ -53,6 +54,17 @@ NeuralFailureDetector::NeedsFeatures() const
     return m_classes || m_resolved.decider != neural::Decider::FORECAST;
 }
 
+void
+NeuralFailureDetector::RequireLocalModel() const
+{
+    if (m_service->GetScorer().Config().isCentral)
+    {
+        throw std::invalid_argument("the model of " + Label() +
+                                    " asks for the observers of its rows, so it is a central "
+                                    "monitor: it may diagnose, but not drive elections");
+    }
+}
+
 Ptr<NeuralObserver>
 NeuralFailureDetector::GetObserver() const
 {
@@ -83,7 +95,7 @@ NeuralFailureDetector::Setup(const neural::ResolvedDetector& resolved,
         target.host = host;
         m_targets.push_back(target);
     }
-    m_firstPeer = service->AddPeers(*this, m_targets.size());
+    m_firstPeer = service->AddPeers(*this, observer->GetObserver(), observer->GetWatched());
     observer->TraceConnectWithoutContext("Liveness",
                                          MakeCallback(&NeuralFailureDetector::OnLiveness, this));
     observer->TraceConnectWithoutContext("Observation",

@@ -118,6 +118,12 @@ class NeuralFailureDetector : public Object,
     /** @return whether it scores rows of features: for Classes, or because they decide */
     bool NeedsFeatures() const;
 
+    /**
+     * To be called before a server acts on this detector.
+     * @throws std::invalid_argument if its model sees the rows of other observers
+     */
+    void RequireLocalModel() const;
+
     /** @return by whose rows it judges */
     Ptr<NeuralObserver> GetObserver() const;
 

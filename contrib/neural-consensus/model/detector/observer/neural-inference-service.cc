@@ -47,40 +47,26 @@ NeuralInferenceService::SetScorer(std::unique_ptr<neural::PeerScorer> scorer)
     m_columns = neural::ColumnsOf(m_scorer->Config().Inputs());
 }
 
-std::size_t
-NeuralInferenceService::GetWarmUp() const
+const neural::PeerScorer&
+NeuralInferenceService::GetScorer() const
 {
     NS_ABORT_MSG_IF(!m_scorer, "an inference service needs a model");
-    return m_scorer->Config().window;
-}
-
-bool
-NeuralInferenceService::CanPeek() const
-{
-    NS_ABORT_MSG_IF(!m_scorer, "an inference service needs a model");
-    return m_scorer->CanPeek();
-}
-
-neural::Profile
-NeuralInferenceService::GetProfile() const
-{
-    NS_ABORT_MSG_IF(!m_scorer, "an inference service needs a model");
-    return m_scorer->Config().profile;
-}
-
-const neural::Calibration&
-NeuralInferenceService::GetCalibration() const
-{
-    NS_ABORT_MSG_IF(!m_scorer, "an inference service needs a model");
-    return m_scorer->GetCalibration();
+    return *m_scorer;
 }
 
 uint32_t
-NeuralInferenceService::AddPeers(const NeuralInferenceClient& client, std::size_t count)
+NeuralInferenceService::AddPeers(const NeuralInferenceClient& client,
+                                 uint32_t observer,
+                                 const std::vector<uint32_t>& watched)
 {
     const auto first = static_cast<uint32_t>(m_owners.size());
-    m_owners.resize(first + count, &client);
+    m_owners.resize(first + watched.size(), &client);
+    m_ticks.resize(m_owners.size());
     m_scorer->SetPeerCount(m_owners.size());
+    for (uint32_t i = 0; i < watched.size(); ++i)
+    {
+        m_scorer->Introduce(first + i, {observer, watched[i]});
+    }
     return first;
 }
 
@@ -89,7 +75,7 @@ NeuralInferenceService::Submit(NeuralInferenceClient& client,
                                NeuralInferenceClient::Request request,
                                const std::vector<float>& row)
 {
-    NS_ABORT_MSG_IF(row.size() < neural::FeatureNames(GetProfile()).size(),
+    NS_ABORT_MSG_IF(row.size() < neural::FeatureNames(GetScorer().Config().profile).size(),
                     "the model sees more than its observer");
     request.time = Simulator::Now();
     Job job{&client, request, std::vector<float>(m_columns.size()), {}};
@@ -118,6 +104,7 @@ NeuralInferenceService::Forget(const NeuralInferenceClient& client)
         if (m_owners[peer] == &client)
         {
             m_scorer->Forget(peer);
+            m_ticks[peer] = 0;
         }
     }
 }
@@ -204,7 +191,8 @@ NeuralInferenceService::Score(std::vector<Job>& pass)
         peers.clear();
         for (Job& job : pass)
         {
-            job.client = m_scorer->IsReady(job.request.peer) ? job.client : nullptr;
+            const bool isReady = ++m_ticks[job.request.peer] >= m_scorer->Config().window;
+            job.client = isReady ? job.client : nullptr;
             if (job.client)
             {
                 peers.push_back(job.request.peer);

@@ -17,7 +17,6 @@ namespace ns3
 
 namespace neural
 {
-struct Calibration;
 class PeerScorer;
 } // namespace neural
 
@@ -62,29 +61,23 @@ class NeuralInferenceService : public Object
     /** @param scorer the model, not null */
     void SetScorer(std::unique_ptr<neural::PeerScorer> scorer);
 
-    /** @return ticks that a peer is seen before it is scored */
-    std::size_t GetWarmUp() const;
-
-    /** @return whether the model takes provisional rows, between the ticks */
-    bool CanPeek() const;
-
-    /** @return whose features the model sees */
-    neural::Profile GetProfile() const;
-
-    /** @return what was measured of the model after training */
-    const neural::Calibration& GetCalibration() const;
+    /** @return the model, which has to be set */
+    const neural::PeerScorer& GetScorer() const;
 
     /**
      * @param client who will ask for them; must call Forget() before it dies
-     * @param count of peers
+     * @param observer the id of its host
+     * @param watched the ids of its peers
      * @return the number of the first; the others follow
      */
-    uint32_t AddPeers(const NeuralInferenceClient& client, std::size_t count);
+    uint32_t AddPeers(const NeuralInferenceClient& client,
+                      uint32_t observer,
+                      const std::vector<uint32_t>& watched);
 
     /**
      * @param client told of the result
      * @param request comes back with the result; its time is filled in
-     * @param row features of the peer, of GetProfile() or one that sees more
+     * @param row features of the peer, of the model's profile or one that sees more
      */
     void Submit(NeuralInferenceClient& client,
                 NeuralInferenceClient::Request request,
@@ -121,10 +114,11 @@ class NeuralInferenceService : public Object
     std::unique_ptr<neural::PeerScorer> m_scorer;       //!< the network
     std::vector<std::size_t> m_columns;                 //!< of a row, that the model sees
     std::vector<const NeuralInferenceClient*> m_owners; //!< of each peer
-    std::deque<Job> m_scored;                           //!< in order of submission
-    std::deque<Job> m_waiting;                          //!< likewise, and all after those
-    EventId m_deliver;                                  //!< when the next result is due
-    TracedCallback<uint32_t> m_batchTrace;              //!< Batch
+    std::vector<std::size_t> m_ticks;      //!< taken of each peer since it was forgotten
+    std::deque<Job> m_scored;              //!< in order of submission
+    std::deque<Job> m_waiting;             //!< likewise, and all after those
+    EventId m_deliver;                     //!< when the next result is due
+    TracedCallback<uint32_t> m_batchTrace; //!< Batch
 };
 
 } // namespace ns3

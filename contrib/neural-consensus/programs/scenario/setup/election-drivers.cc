@@ -89,7 +89,12 @@ ConnectElectionDrivers(const ScenarioOptions& options,
                                              : given.NamesDetector()
                                                  ? observation.Sources(asked->label).at(id)
                                                  : nullptr;
-        auto* neural = isNeural ? dynamic_cast<NeuralFailureDetector*>(source) : nullptr;
+        auto* withModel = dynamic_cast<NeuralFailureDetector*>(source);
+        if (withModel)
+        {
+            withModel->RequireLocalModel();
+        }
+        auto* neural = isNeural ? withModel : nullptr;
         const Ptr<Node> node = cluster.Servers().Get(id - 1)->GetNode();
         ElectionAdviser* adviser = isAdvised ? &InstallAdviser(options, node, neural) : nullptr;
         if (source && !neural) // the opinions of a neural one pass through the adviser

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: MIT
-"""The JSON at the beginning of a model file, whose format is in doc/design/models.md."""
+"""The parts of a model file, whose format is in doc/design/models.md."""
 
 import json
 import struct
 import zlib
 from typing import Any
 
+MAGIC = b"NCMODEL"
 PREFIX = struct.Struct("<11sII")  # magic, version, and the length of the header
 CHECKSUM = struct.Struct("<I")
 
@@ -20,8 +21,11 @@ def tensors_of(model: bytes) -> bytes:
     return model[PREFIX.size + length:-CHECKSUM.size]
 
 
-def with_header(model: bytes, header: Any) -> bytes:
-    magic, version, _ = PREFIX.unpack_from(model)
-    text = json.dumps(header, separators=(",", ":")).encode()
-    checked = PREFIX.pack(magic, version, len(text)) + text + tensors_of(model)
+def with_tensors(model: bytes, tensors: bytes) -> bytes:
+    """The model with other values of the same tensors."""
+    checked = model[:-CHECKSUM.size - len(tensors_of(model))] + tensors
     return checked + CHECKSUM.pack(zlib.crc32(checked))
+
+
+def is_whole(model: bytes) -> bool:
+    return model.startswith(MAGIC) and model.endswith(CHECKSUM.pack(zlib.crc32(model[:-CHECKSUM.size])))

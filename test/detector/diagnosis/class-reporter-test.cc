@@ -1,8 +1,6 @@
 #include "model/detector/diagnosis/class-reporter.h"
 #include "model/detector/features/panel-columns.h"
-#include "model/detector/learning/split-mix.h"
 
-#include <cmath>
 #include <gtest/gtest.h>
 #include <map>
 #include <string>
@@ -23,6 +21,7 @@ Say(char letter)
         {'s', {0.2F, 0, 0, 0, 0, 0.8F}},
         {'S', {0.01F, 0, 0, 0, 0, 0.99F}},
         {'C', {0, 0, 0.99F, 0, 0.01F, 0}},
+        {'c', {0, 0, 0.66F, 0, 0.34F, 0}},
         {'P', {0, 0, 0.01F, 0, 0.99F, 0}},
         {'p', {0.00001F, 0, 0, 0, 0.99F, 0.01F}},
         {'F', {0.01F, 0.8F, 0, 0, 0, 0.19F}},
@@ -30,21 +29,19 @@ Say(char letter)
     return words.at(letter);
 }
 
-/** Of a model without rules, whose thresholds are 6 at the default rate of false alarms. */
+/** With thresholds of 6, from even odds on. */
 Calibration
-Untuned(const ClassOffsets& offsets = {})
+Plain(const ClassOffsets& offsets = {})
 {
     Calibration calibration;
     calibration.namingOffsets = offsets;
-    calibration.alarmRates.fill({6 + std::log(0.05), 1});
+    calibration.reportRules.fill({0, 6, 0, 10});
     return calibration;
 }
 
 /** @return the class of each tick: H, F(ailing soon), C, B, P or S */
 std::string
-Decide(const std::string& said,
-       const Calibration& calibration = Untuned(),
-       double falseAlarms = 0.25)
+Decide(const std::string& said, const Calibration& calibration = Plain(), double falseAlarms = 0.25)
 {
     ClassReporter reporter(calibration, falseAlarms);
     std::string named;
@@ -85,8 +82,8 @@ TEST(NeuralDecision, IsATimeline)
 TEST(NeuralDecision, TunedRulesNeedMoreToBeginAReportThanToKeepIt)
 {
     Calibration tuned;
-    tuned.reportRules.emplace().fill({2, 3, 0, 3});
-    (*tuned.reportRules)[1] = {0, 1, -1, 1};
+    tuned.reportRules.fill({2, 3, 0, 3});
+    tuned.reportRules[1] = {0, 1, -1, 1};
     EXPECT_EQ(Decide("ssssssss", tuned), "HHHHHHHH");
     EXPECT_EQ(Decide("SSsssssH", tuned), "HSSSSSSH");
     EXPECT_EQ(Decide("SSHHHsss", tuned), "HSHHHHSS") << "a relapse";
@@ -98,7 +95,7 @@ TEST(NeuralDecision, TunedRulesNeedMoreToBeginAReportThanToKeepIt)
 TEST(NeuralDecision, APartitionGivesNoEvidenceOfSlowness)
 {
     Calibration tuned;
-    tuned.reportRules.emplace().fill({2, 3, 0, 3});
+    tuned.reportRules.fill({2, 3, 0, 3});
     EXPECT_EQ(Decide("pppphhhh", tuned), "HPPPHHHH");
     EXPECT_EQ(Decide("ppppSSSS", tuned), "HPPPHSSS");
 }
@@ -106,7 +103,7 @@ TEST(NeuralDecision, APartitionGivesNoEvidenceOfSlowness)
 TEST(NeuralDecision, ATunedWarningWaitsForAResourceThatRunsOut)
 {
     Calibration tuned;
-    tuned.reportRules.emplace().fill({0, 1, 0, 1});
+    tuned.reportRules.fill({0, 1, 0, 1});
     ClassReporter reporter(tuned, 0.25);
     reporter.Take({0, Say('F')});
     const auto warns = [&reporter](const std::map<std::size_t, float>& readings) {
@@ -127,7 +124,7 @@ TEST(NeuralDecision, ATunedWarningWaitsForAResourceThatRunsOut)
 TEST(NeuralDecision, TheFirstRuleThatAppliesIsTheReason)
 {
     using namespace std::chrono_literals;
-    ClassReporter reporter(Untuned(), 0.25);
+    ClassReporter reporter(Plain(), 0.25);
     const auto report = [&](const ClassReporter::Signs& signs) {
         const auto [failureClass, cause, reason] = reporter.Decide(signs);
         return ns3::detection::FailureClassName(failureClass) + " " + FailureCauseName(cause) +
@@ -148,87 +145,11 @@ TEST(NeuralDecision, TheFirstRuleThatAppliesIsTheReason)
 
 TEST(NeuralDecision, WeighsClassesAgainstEachOtherAsTheClassOfASingleTickDoes)
 {
-    const ClassOffsets rareCounts{0, 1, 0, 0, 0, 0};
-    EXPECT_EQ(Decide("HHffffHHH"), "HHHSSSSSH");
-    EXPECT_EQ(NameClass(Say('f'), rareCounts), FailureClass::PRE_FAILURE);
-    EXPECT_EQ(Decide("HHffffHHH", Untuned(rareCounts)), "HHHFFFFFH");
-    EXPECT_EQ(Decide("SSSSffffff", Untuned({0, 4, 0, 0, 0, 0})), "HSSSSSFFFF");
+    const ClassOffsets cutsCount{0, 0, 0, 0, 1, 0};
+    EXPECT_EQ(Decide("HHcccc"), "HHHCCC");
+    EXPECT_EQ(NameClass(Say('c'), cutsCount), FailureClass::PARTITIONED);
+    EXPECT_EQ(Decide("HHcccc", Plain(cutsCount)), "HHHPPP");
     // What it takes to be named at all is what healthy peers hardly ever reach, whatever the
     // offsets.
-    EXPECT_EQ(Decide("HHhhhhHH", Untuned({0, 9, 9, 9, 9, 9})), "HHHHHHHH");
-}
-
-TEST(NeuralAlarmCensus, ThresholdsKeepWhatTheyPromise)
-{
-    // Log-odds of health with noise: what a healthy peer looks like that now and then seems slow.
-    const auto tick = [](SplitMix64& random) {
-        double noise = -6;
-        for (int i = 0; i < 12; ++i)
-        {
-            noise += static_cast<double>(random.Below(1000000)) / 1e6;
-        }
-        const auto slow = static_cast<float>(1 / (1 + std::exp(1.0 - 1.5 * noise)));
-        return Probabilities{1 - slow, 0, 0, 0, 0, slow};
-    };
-    constexpr std::size_t SLOW = 5;
-    constexpr double TICKS_PER_HOUR = 36000;
-    SplitMix64 random(1);
-    AlarmCensus census;
-    AlarmCensus::Stretch stretch;
-    for (int i = 0; i < 5 * TICKS_PER_HOUR; ++i)
-    {
-        census.Add(stretch, tick(random), 1);
-    }
-    census.End(stretch, 1);
-    const AlarmRates rates = census.Fit(TICKS_PER_HOUR);
-
-    // Rates that five hours could hardly count, on forty hours more.
-    for (const double promised : {10.0, 1.0})
-    {
-        Calibration calibration;
-        calibration.alarmRates = rates;
-        ClassReporter reporter(calibration, promised * (CLASS_COUNT - 1));
-        int alarms = 0;
-        FailureClass before = FailureClass::HEALTHY;
-        for (int i = 0; i < 40 * TICKS_PER_HOUR; ++i)
-        {
-            reporter.Take({0, tick(random)});
-            const FailureClass now = reporter.Decide({}).failureClass;
-            alarms += now != before && now == static_cast<FailureClass>(SLOW) ? 1 : 0;
-            before = now;
-        }
-        EXPECT_GT(alarms, 40 * promised / 3);
-        EXPECT_LT(alarms, 40 * promised * 3);
-    }
-}
-
-TEST(NeuralAlarmCensus, CountsATickForAllThatItStandsFor)
-{
-    AlarmCensus census;
-    AlarmCensus::Stretch stretch;
-    for (int i = 0; i < 36000; ++i)
-    {
-        census.Add(stretch, Say(i % 100 == 0 ? 'S' : 'H'), 4);
-    }
-    // 360 excursions of one tick stand for 1440 in four hours.
-    EXPECT_NEAR(census.Fit(36000)[5].ThresholdFor(360), 4, 0.7);
-}
-
-TEST(NeuralAlarmCensus, NamesAPlainFaultInTimeWhateverWasPromised)
-{
-    const AlarmRate often{5, 0.01}; // evidence of hundreds is nothing unusual
-    EXPECT_EQ(often.ThresholdFor(0.05), 20);
-}
-
-TEST(NeuralAlarmCensus, PromisesNoMoreThanItHasSeen)
-{
-    AlarmCensus census;
-    AlarmCensus::Stretch stretch;
-    for (int i = 0; i < 36000; ++i)
-    {
-        census.Add(stretch, Say('H'), 1);
-    }
-    const AlarmRate rate = census.Fit(36000)[2];
-    EXPECT_EQ(rate.ThresholdFor(3), 0) << "no alarm in an hour bounds the rate by 3";
-    EXPECT_GT(rate.ThresholdFor(0.1), 5);
+    EXPECT_EQ(Decide("HHhhhhHH", Plain({0, 9, 9, 9, 9, 9})), "HHHHHHHH");
 }
