@@ -4,7 +4,8 @@
 It needs only the standard library, since it runs in the user's own Python. python-scorer.cc is the other
 side. Messages go through descriptor 3, each after its length. An answer begins with + or, for an error, -.
 The first answer is the JSON of describe(). Then each request has a batch: all its features, all its states,
-and for a central monitor each observer and peer. The answer has the OUTPUTS of each pair, as floats.
+and for a central monitor each observer and peer. The answer has the OUTPUTS of each pair, as floats;
+causes that it has not given are NaN.
 """
 
 import array
@@ -13,6 +14,7 @@ import importlib.machinery
 import importlib.util
 import inspect
 import json
+import math
 import numbers
 import os
 import random
@@ -102,9 +104,9 @@ def make_model(module: types.ModuleType) -> Any:
     return found.pop()()
 
 
-def asked_by(method: Any, *names: str) -> List[str]:
-    """Those of these further arguments that it has parameters for."""
-    return [name for name in names if name in inspect.signature(method).parameters]
+def asked_by(method: Any, usual: int, *names: str) -> List[str]:
+    """Those of these arguments that it has parameters for, behind so many usual ones."""
+    return [name for name in names if name in list(inspect.signature(method).parameters)[usual:]]
 
 
 def whole_number(model: Any, name: str, least: int, most: int, unit: str) -> int:
@@ -125,7 +127,7 @@ def describe(model: Any) -> Dict[str, Any]:
     holds = getattr(model, "holds_s", {})
     if not isinstance(holds, dict):
         raise Refusal(f"holds_s is {holds!r}: expected seconds by cause, such as {{'link': 4}}")
-    asks = asked_by(model.score, "state", "observers", "peers")
+    asks = asked_by(model.score, 1, "state", "observers", "peers")
     if "state" in asks and not hasattr(model, "state_size"):
         raise Refusal("score() takes a state: expected an attribute state_size")
     state_size = whole_number(model, "state_size", 0, 65536, "values") if "state" in asks else 0
@@ -151,19 +153,20 @@ def in_order_of(expected: List[str], frame: Any) -> Any:
 def table_of(name: str, answer: Any, peers: int, state_size: int) -> List["array.array[float]"]:
     """One of the OUTPUTS, with a row for each pair."""
     columns = {"classes": CLASSES, "causes": CAUSES}.get(name, [])
-    shape = [peers] if name == "anomaly" else [peers, len(columns) or state_size]
-    if answer is None and (name in ("causes", "anomaly") or shape[-1] == 0):
-        return [array.array("f", [0] * (shape + [1])[1])] * peers
+    width = 1 if name == "anomaly" else len(columns) or state_size
+    if answer is None and (name in ("causes", "anomaly") or width == 0):
+        return [array.array("f", [math.nan if name == "causes" else 0] * width)] * peers
     if columns and hasattr(answer, "columns"):
         answer = in_order_of(columns, answer)
     table = answer.tolist() if hasattr(answer, "tolist") else answer
     try:
         rows = [array.array("f", [each] if name == "anomaly" else list(each)) for each in table]
-        if len(rows) == peers and all(len(row) == (shape + [1])[1] for row in rows):
+        if len(rows) == peers and all(len(row) == width for row in rows):
             return rows
     except TypeError:
         pass
     got = f"the shape {list(answer.shape)}" if hasattr(answer, "shape") else f"{answer!r:.60}"
+    shape = [peers] if name == "anomaly" else [peers, width]
     what = f"the probabilities of {', '.join(columns)}" if columns else f"its {name}"
     raise Refusal(f"score() returned {got}: expected {shape}, for each peer {what}")
 

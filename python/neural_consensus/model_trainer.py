@@ -54,7 +54,7 @@ def train(path: str, weights: str, device: str, runs: List[str]) -> str:
     if missing := [call for name, call in METHODS.items() if not callable(getattr(model, name, None))]:
         raise host.Refusal(f"to adapt it, add to the class {type(model).__name__}: {', '.join(missing)}")
     numpy = importlib.import_module("numpy")
-    asks = host.asked_by(model.fit, "device", "clusters")
+    asks = host.asked_by(model.fit, 3, "device", "clusters")
     if device != "cpu" and "device" not in asks:
         raise host.Refusal(f"--device={device}: expected fit() to have a parameter device")
     if runs:

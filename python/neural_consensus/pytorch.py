@@ -65,7 +65,8 @@ class Classifier(nn.Module):
         if rows.dim() not in (2, 3) or rows.shape[-1] != len(self.features):
             raise ValueError(f"the rows have the shape {list(rows.shape)}: expected [pairs, ticks, "
                              f"{len(self.features)}], with the columns of the attribute features")
-        return torch.asinh((rows - self.mean) / self.scale).clamp(-CLIP, CLIP).view(len(rows), -1, len(self.mean))
+        rows = rows.reshape(len(rows), -1, len(self.features))
+        return torch.asinh((rows - self.mean) / self.scale).clamp(-CLIP, CLIP)
 
     def logits(self, rows: Any) -> Tensor:
         """Of the classes at the last tick, as cross_entropy() takes them."""
@@ -90,13 +91,17 @@ class Classifier(nn.Module):
 
     def save(self, path: str | os.PathLike[str]) -> None:
         """Writes a model file with the present weights. Its forecast and report rules stay as they were."""
-        tensors = self.stored()
         own = {name: value.cpu().numpy() for name, value in self.state_dict().items()}
-        for name, values in own.items():
-            if name not in tensors or values.shape != tensors[name].shape or not np.isfinite(values).all():
-                raise ValueError(f"{name} does not fit into a model file: expected finite weights in the "
-                                 "layers that were loaded; any other network runs as a model in Python")
-        content = b"".join(values.astype("<f4").tobytes() for values in {**tensors, **own}.values())
+        loaded = network_of(Path(path), self._content)
+        shapes = {name: tuple(value.shape) for name, value in loaded.state_dict().items()}
+        misfits = [name for name in {**own, **shapes} if name not in own
+                   or own[name].shape != shapes.get(name) or not np.isfinite(own[name]).all()]
+        misfits += [name for name in ("mean", "scale", "offsets")
+                    if not getattr(self, name).to(loaded.mean).equal(getattr(loaded, name))]
+        if misfits:
+            raise ValueError(f"{misfits[0]} does not fit into a model file: expected only other finite "
+                             "weights in the layers that were loaded; another network runs as a Python model")
+        content = b"".join(values.astype("<f4").tobytes() for values in {**self.stored(), **own}.values())
         Path(path).write_bytes(model_file.with_tensors(self._content, content))
 
 
@@ -142,6 +147,13 @@ class Autoencoder(Classifier):
         return (self.to_features(decoded) - window).square().mean((1, 2))
 
 
+def network_of(path: Path, content: bytes) -> Classifier:
+    """With random weights, which use up none of the user's draws."""
+    header = model_file.header_of(content)
+    with torch.random.fork_rng(devices=[]):
+        return (Streaming if header["type"] == "streaming" else Autoencoder)(path, content, header["config"])
+
+
 def file_of(name: str) -> Path:
     """Of a pretrained model."""
     folder = programs.CHECKOUT or programs.shipped_with(programs.program("consensus-scenario"))[0]
@@ -154,9 +166,7 @@ def load(model: str | os.PathLike[str]) -> Classifier:
     content = path.read_bytes()
     if not model_file.is_whole(content):
         raise ValueError(f"{path}: expected a whole model file, as train-detector writes it")
-    header = model_file.header_of(content)
-    with torch.random.fork_rng(devices=[]):  # the first weights are replaced, and should use up no draws
-        network = (Streaming if header["type"] == "streaming" else Autoencoder)(path, content, header["config"])
+    network = network_of(path, content)
     tensors = network.stored()
     network.load_state_dict({name: torch.tensor(tensors[name]) for name in network.state_dict()})
     return network.eval()

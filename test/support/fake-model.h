@@ -30,7 +30,7 @@ class FakeModel : public PeerScorer
     {
         std::vector<std::pair<Time, std::size_t>> batches; //!< when, and how many peers were scored
         FailureClass silentPeersAre{FailureClass::CRASHED};
-        Calibration calibration;
+        Calibration calibration; //!< of the models that are made from now on
     };
 
     /**
@@ -50,6 +50,11 @@ class FakeModel : public PeerScorer
     void See(Profile profile)
     {
         m_config.profile = profile;
+    }
+
+    void NameBy(const ClassOffsets& offsets)
+    {
+        m_calibration.namingOffsets = offsets;
     }
 
     bool CanPeek() const override

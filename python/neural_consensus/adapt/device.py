@@ -4,6 +4,7 @@
 import argparse
 import shutil
 import subprocess
+from pathlib import Path
 from typing import NamedTuple
 
 from neural_consensus.importers.program import stop
@@ -11,6 +12,7 @@ from neural_consensus.programs import program
 from neural_consensus.slurm import in_one_line
 from neural_consensus.sweep.resources import resources_in, sbatch_options
 
+DRIVER = "/dev/nvidiactl"  # which every library of CUDA needs
 MEM_MB = 8000  # of a training on Slurm, by default: its rows, and the libraries of CUDA
 
 
@@ -33,6 +35,8 @@ def device_of(given: argparse.Namespace, needs_libtorch: bool) -> Device:
     if not given.slurm:
         if complaint := needs_libtorch and complaint_about(Device(given.device)):
             stop(complaint)
+        if not needs_libtorch and not Path(DRIVER).exists():
+            stop(f"--device=cuda: expected a GPU, but this machine has no {DRIVER}")
         return Device(given.device)
     if not shutil.which("srun"):
         stop("--device=cuda with --slurm needs Slurm's program srun, which is not on the PATH")

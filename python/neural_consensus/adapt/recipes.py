@@ -52,7 +52,7 @@ class Recipe:
 
 
 class NewClassifier(Recipe):
-    """It takes only the forecast from `start`. Its scaling, weights and report rules all come from the data."""
+    """It takes only the forecast from `start`. Its scaling, weights and report rules come from the data."""
 
     start_option = "--forecast"
 
@@ -76,7 +76,8 @@ def tuned_classifier(start: Path, minutes: float, device: Device) -> Recipe:
 
 def new_classifier(with_forecast: Path, minutes: float, device: Device) -> Recipe:
     """A few minutes have too few faults to hold any out."""
-    return NewClassifier(with_forecast, (*NETWORK, "--validation-share=0", INPUT_NOISE, "--learning-rate=0.003",
+    return NewClassifier(with_forecast, (*NETWORK, "--validation-share=0", INPUT_NOISE,
+                                         "--learning-rate=0.003",
                                          f"--epochs={LONGER_FROM_SCRATCH * epochs_of(minutes)}"), device)
 
 

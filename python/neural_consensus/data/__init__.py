@@ -17,23 +17,12 @@ from pathlib import Path
 import numpy as np
 
 from neural_consensus.data.clusters import Cluster, cluster_of
-from neural_consensus.data.readers import NO_LABEL, Rows, Truth, sources_in
-from neural_consensus.data.stretches import ends_window, is_late
+from neural_consensus.data.readers import Rows, sources_in
+from neural_consensus.data.stretches import ends_of_windows
 from neural_consensus.data.windows import Data, Windows
 from neural_consensus.model_host import CAUSES, CLASSES
 
 __all__ = ["CAUSES", "CLASSES", "Cluster", "Data", "Windows", "load"]
-
-
-def ends_of_windows(truth: Truth, ticks: int, all_windows: bool) -> np.ndarray:
-    """The rows at which a window to train on ends. They are ordered by pair and time."""
-    steps = np.diff(truth.time_ns, prepend=truth.time_ns[:1])
-    is_whole = ends_window(truth.observer, truth.target, truth.time_ns, ticks, np.median(steps) if len(steps) else 0)
-    counts = is_whole & (truth.grace == 0) & (truth.natural_silence == 0) & (truth.weight > 0)
-    # A stretch with one label outlasts the observer's own outages.
-    known = np.flatnonzero(truth.label != NO_LABEL)
-    late = is_late(truth.observer[known], truth.target[known], truth.time_ns[known], truth.label[known])
-    return known[counts[known] & (all_windows | ((truth.identifiable[known] == 1) & ~late))]
 
 
 def load(*paths: str | os.PathLike[str], features: Sequence[str] | None = None, window: int | None = None,
@@ -63,13 +52,11 @@ def load(*paths: str | os.PathLike[str], features: Sequence[str] | None = None, 
         raise ValueError("expected the path of a run, of a shard, or of a folder of either")
     rows = Rows(sources[0].names if features is None else features)
     if clusters:
-        return [cluster_of(source, rows.features) for source in sources]
+        return [cluster_of(source, rows.features, all_windows) for source in sources]
     ticks, pieces = window or 1, []
     for run, source in enumerate(sources):
         first = len(rows.values)
-        truth = source.read(rows)
-        order = np.lexsort((truth.time_ns, truth.target, truth.observer))
-        truth = Truth._make(column[order] for column in truth)
+        truth, order = source.read(rows).by_pair()
         ends = ends_of_windows(truth, ticks, all_windows)
         pieces.append([first + order, first + ends, np.full(len(ends), run, np.int32),
                        truth.label[ends].astype(np.int64), truth.weight[ends].astype(np.float32)])

@@ -33,6 +33,11 @@ class Truth(NamedTuple):
     natural_silence: np.ndarray
     weight: np.ndarray
 
+    def by_pair(self) -> tuple[Truth, np.ndarray]:
+        """Ordered by pair and time, and with the place at which each row has been."""
+        order = np.lexsort((self.time_ns, self.target, self.observer))
+        return Truth._make(column[order] for column in self), order
+
 
 class Fault(NamedTuple):
     start_s: float

@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import numpy as np
 
+from neural_consensus.data.readers import NO_LABEL, Truth
 from neural_consensus.model_host import CLASSES
 
 LASTING = [CLASSES.index("crashed"), CLASSES.index("partitioned")]
@@ -33,3 +34,15 @@ def is_late(observer: np.ndarray, target: np.ndarray, time_ns: np.ndarray, label
     """Whether each row is in a crash or partition that has counted for long enough."""
     begins = changes(observer) | changes(target) | changes(label)
     return np.isin(label, LASTING) & (time_ns - time_ns[first_of_stretch(begins)] >= COUNTED_NS)
+
+
+def ends_of_windows(truth: Truth, ticks: int, all_windows: bool) -> np.ndarray:
+    """The rows at which a window to train on ends."""
+    steps = np.diff(truth.time_ns, prepend=truth.time_ns[:1])
+    tick_ns = float(np.median(steps)) if len(steps) else 0
+    is_whole = ends_window(truth.observer, truth.target, truth.time_ns, ticks, tick_ns)
+    counts = is_whole & (truth.grace == 0) & (truth.natural_silence == 0) & (truth.weight > 0)
+    # A stretch with one label outlasts the observer's own outages.
+    known = np.flatnonzero(truth.label != NO_LABEL)
+    late = is_late(truth.observer[known], truth.target[known], truth.time_ns[known], truth.label[known])
+    return known[counts[known] & (all_windows | ((truth.identifiable[known] == 1) & ~late))]

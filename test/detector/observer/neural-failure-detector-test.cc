@@ -44,7 +44,9 @@ class NeuralFailureDetectorTest : public SimulationTest
         m_observer = CreateObject<NeuralObserver>();
         m_observer->Setup(1, m_clock, {2, 3});
         m_service = CreateObject<NeuralInferenceService>();
-        m_service->SetScorer(std::make_unique<neural::FakeModel>(3, m_record));
+        auto model = std::make_unique<neural::FakeModel>(3, m_record);
+        m_model = model.get();
+        m_service->SetScorer(std::move(model));
         m_detector = CreateObject<NeuralFailureDetector>();
         neural::DetectorContext context{"test"};
         context.hasOwnScorer = true;
@@ -122,6 +124,7 @@ class NeuralFailureDetectorTest : public SimulationTest
     Ptr<NeuralInferenceService> m_service;
     Ptr<NeuralFailureDetector> m_detector;
     neural::FakeModel::Record m_record;
+    neural::FakeModel* m_model{nullptr};
     uint64_t m_sequence{0};
     std::vector<std::pair<Time, NeuralVerdict>> m_verdicts;
     Changes m_changes;
@@ -179,7 +182,7 @@ TEST_F(NeuralFailureDetectorTest, GivesItsClassAtTicksOnly)
 TEST_F(NeuralFailureDetectorTest, AlsoSaysWhatATickLooksLikeByItselfAsEvaluationCountsIt)
 {
     m_record.silentPeersAre = neural::FailureClass::PRE_FAILURE;
-    m_record.calibration.namingOffsets = {0, 3, 0, 0, 0, 0};
+    m_model->NameBy({0, 3, 0, 0, 0, 0});
     Start();
     Beat(2, MilliSeconds(50), Seconds(2)); // 50 ms of silence at each tick: 1 to 7 for pre-failure
     Beat(3, MilliSeconds(50), Seconds(1));

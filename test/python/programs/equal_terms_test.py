@@ -17,7 +17,7 @@ CENTRAL = """
     def score(self, rows, observers, peers):
         assert sorted(zip(observers, peers)) == [(a, b) for a in (1, 2, 3) for b in (1, 2, 3) if a != b]
         return {"classes": [SLOW if peer == 2 else HEALTHY for peer in peers],
-                "causes": [[0.1, 0.6, 0.2, 0.1]] * len(rows), "anomaly": 10 * observers + peers}
+                "causes": [[-2.3, -0.5, -1.6, -2.3]] * len(rows), "anomaly": 10 * observers + peers}
 """
 COUNTING = """
     state_size, window = 1, 3
@@ -30,7 +30,8 @@ MINE = "neural:model=mine.py"
 
 class EqualTerms(Runs):
     def call(self, *options):
-        return super().call("--nodes=3", "--duration=6s", *options, env={"PATH": str(Path(sys.executable).parent)})
+        return super().call("--nodes=3", "--duration=6s", *options,
+                            env={"PATH": str(Path(sys.executable).parent)})
 
     def write(self, members):
         (self.place / "mine.py").write_text(HEAD + members)
@@ -65,6 +66,10 @@ class EqualTerms(Runs):
             self.simulate(f"--detector={MINE}")
             self.assertEqual(len(self.rows("run/incidents.csv")), incidents)
 
+    def test_the_rows_may_have_any_name(self):
+        self.write("    def score(self, peers): return [HEALTHY for _ in peers]")
+        self.assertEqual(self.call(f"--act-on={MINE}").returncode, 0)
+
     def test_wrong_outputs_are_refused_in_one_line(self):
         for further, cause in (("'cause': 1", "the key cause: expected classes, causes"),
                                ("'causes': [[1]] * 6", "expected [6, 4]"), ("'anomaly': 1", "expected [6]")):
@@ -77,11 +82,14 @@ class EqualTerms(Runs):
         self.simulate("--profile=vitals", "--observations", "--fault=slow-disk@1s+2s:node=2,exact=1",
                       "--fault=degrade@2s+3s:node=2,resource=heap,outcome=recover,exact=1",
                       "--fault=slow-link@1s+1s:cut=1-3", "--fault=host-crash@4s:node=3,exact=1")
-        (cluster,) = data.load(self.place / "run", features=["write_time", "drop_rate"], clusters=True)
+        (cluster,) = data.load(self.place / "run", features=["write_time", "drop_rate"], clusters=True,
+                               all_windows=True)
         seen = self.rows("run/observations.csv")
         self.assertEqual(cluster.is_seen.sum(), len(seen))
         for row in seen[::17]:
             place = round(10 * float(row["time_s"])) - 1, int(row["observer"]) - 1, int(row["target"]) - 1
             self.assertAlmostEqual(cluster.rows[place][0], float(row["write_time"]), places=5)
         self.assertEqual(data.CLASSES[cluster.labels[-1, 0, 2]], "crashed")
+        self.assertEqual(cluster.labels[cluster.time_s == 4.1, 0, 2], -1, "in the grace period")
+        self.assertEqual(cluster.faults[-1][2:4], ("host-crash", "3"))
         self.assertEqual(cluster.causes.sum(axis=0).tolist(), [[0] * 4, [0, 30, 20, 0], [0] * 4])

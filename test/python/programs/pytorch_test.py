@@ -23,12 +23,14 @@ class Module(Runs):
     def assert_scores_as_in_cpp(self, network, detector):
         self.simulate(*FAULTS, "--profile=vitals", "--observations", f"--detector={detector}")
         (cluster,) = data.load(self.place / "run", features=network.features, clusters=True)
-        verdicts = [row for row in self.rows("run/verdicts.csv") if (row["observer"], row["target"]) == ("1", "2")]
+        verdicts = [row for row in self.rows("run/verdicts.csv")
+                    if (row["observer"], row["target"]) == ("1", "2")]
         self.assertGreater(len(verdicts), 90)
         for verdict in verdicts[::7]:
             rows = cluster.rows[cluster.time_s <= float(verdict["time_s"]), 0, 1]
             scores = {name: value[0].detach() for name, value in network(rows[None]).items()}
-            np.testing.assert_allclose(scores["classes"], [float(verdict[name]) for name in COLUMNS], atol=2e-3)
+            np.testing.assert_allclose(scores["classes"], [float(verdict[name]) for name in COLUMNS],
+                                       atol=2e-3)
             np.testing.assert_allclose(scores["anomaly"], float(verdict["anomaly"]), rtol=2e-3, atol=1e-3)
             np.testing.assert_allclose(network.logits(rows[None])[0].softmax(0).detach(), scores["classes"])
 
@@ -57,6 +59,11 @@ class Module(Runs):
         network, file = pytorch.load("neural"), self.place / "mine.ncm"
         network.further = torch.nn.Linear(1, 1)
         self.assertRaisesRegex(ValueError, "further.weight does not fit", network.save, file)
+        shortened, rescaled = pytorch.load("neural"), pytorch.load("neural")
+        shortened.classifier = shortened.classifier[:1]
+        self.assertRaisesRegex(ValueError, "classifier.3.weight does not fit", shortened.save, file)
+        rescaled.mean += 1
+        self.assertRaisesRegex(ValueError, "mean does not fit", rescaled.save, file)
         self.assertRaisesRegex(ValueError, r"expected \[pairs, ticks, 140\]", network, np.zeros((2, 5)))
         file.write_bytes(Path(network.reports_like).read_bytes()[:-1])
         self.assertRaisesRegex(ValueError, "expected a whole model file", pytorch.load, file)
@@ -73,10 +80,10 @@ class Manual(Runs):
         for name in ("neural", "lstm"):
             with self.subTest(name):
                 (self.place / "wrapper.py").write_text(wrapper.replace('"neural"', f'"{name}"'))
-                self.simulate(*options, "--detector=neural:model=wrapper.py,suspect-by=forecast", out="theirs")
+                self.simulate(*options, "--detector=neural:model=wrapper.py,suspect-by=forecast", out="own")
                 self.simulate(*options, f"--detector={name}", out="ours")
                 ours, theirs = ([{**row, "detector": ""} for row in self.rows(f"{run}/incidents.csv")]
-                                for run in ("ours", "theirs"))
+                                for run in ("ours", "own"))
                 self.assertGreater(len(ours), 10)
                 self.assertEqual(theirs, ours)
 

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: MIT
 """adapt keeps a part only for a significant gain, and adapt-detector does what its options say."""
 
-import json
 import multiprocessing
 import os
 import random
@@ -90,6 +89,11 @@ class Card(unittest.TestCase):
             self.assertIn(text, page)
 
 
+def without_rates(header):
+    """As version 10 has the header of an earlier model with report rules."""
+    return {key: value for key, value in header.items() if key != "alarm_rates"}
+
+
 class Commands(unittest.TestCase):
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
@@ -120,9 +124,8 @@ class Commands(unittest.TestCase):
         return " ".join(said.split())
 
     def assert_original(self, name):
-        """C++ and Python may spell the same number of a header in different digits."""
         written, original = (self.place / name).read_bytes(), (ROOT / "models/vitals.ncm").read_bytes()
-        self.assertEqual(header_of(written), header_of(original))
+        self.assertEqual(header_of(written), without_rates(header_of(original)))
         self.assertEqual(tensors_of(written), tensors_of(original))
 
     def test_a_short_recording_changes_nothing(self):
@@ -215,7 +218,7 @@ class Commands(unittest.TestCase):
 
     @unittest.skipUnless(HAS_LIBTORCH, "built without LibTorch")
     def test_faults_are_not_taken_for_health(self):
-        self.call("consensus-scenario --nodes=3 --duration=30s --fault=host-crash@5s+5s --profile=vitals "
+        self.call("consensus-scenario --nodes=3 --duration=30s --fault=host-crash@9s+5s --profile=vitals "
                   "--observations --out=run")
         adapt = "adapt-detector --quiet --data=run --epochs=1 --windows-per-epoch=200 --out=mine.ncm"
         self.assertIn("--known=labels, validated on", self.call(f"{adapt} --model=lstm"))
@@ -228,8 +231,12 @@ class Commands(unittest.TestCase):
     def test_weights_are_tuned_without_the_rules_and_go_halfway_back(self):
         def read(path):
             content = path.read_bytes()
-            end = 19 + int.from_bytes(content[15:19], "little")
-            return json.loads(content[19:end]), np.frombuffer(content[end:-4], "<f4")
+            header = without_rates(header_of(content))
+            tensors = header.pop("tensors")
+            ends = np.cumsum([np.prod(each["shape"]) for each in tensors])
+            parts = dict(zip((each["name"] for each in tensors),
+                             np.split(np.frombuffer(tensors_of(content), "<f4"), ends)))
+            return header, np.concatenate([parts[name] for name in sorted(parts)])
 
         self.call("consensus-scenario --nodes=3 --duration=20s --fault=host-crash@5s+5s --profile=vitals "
                   "--observations --out=run")

@@ -9,8 +9,8 @@ import unittest
 from simulating import PROGRAMS, ROOT, Runs
 from small_slurm import SmallSlurm
 
-HAS_GPU = subprocess.run([PROGRAMS / "adapt-detector", "--check", "--device=cuda"],
-                         capture_output=True).returncode == 0
+from neural_consensus.adapt.device import DRIVER
+
 TOOL = [sys.executable, "-m", "neural_consensus.command"]
 # It notes its options, and lets the processor stand in for the GPU.
 SRUN = """#!/bin/bash
@@ -26,12 +26,13 @@ class Device(Runs):
         return subprocess.run([*command, "--device=cuda"], cwd=self.place, capture_output=True, text=True,
                               env={**os.environ, "PYTHONPATH": str(ROOT / "python"), **environment})
 
-    @unittest.skipIf(HAS_GPU, "this machine has a GPU")
+    @unittest.skipIf(os.path.exists(DRIVER), "this machine has a GPU")
     def test_it_is_refused_before_any_data_is_read_or_made(self):
         for command in ([PROGRAMS / "train-detector", "--data=none", "--type=streaming"], [*TOOL, "adapt"],
-                        [PROGRAMS / "adapt-detector", "--data=none", "--model=neural"], [*TOOL, "transfer"]):
+                        [PROGRAMS / "adapt-detector", "--data=none", "--model=neural"], [*TOOL, "transfer"],
+                        [*TOOL, "adapt", f"--model={ROOT}/examples/a-model-in-python.py"]):
             with self.subTest(command):
-                refused = self.run_with(*command, "--out=out")
+                refused = self.run_with(*command, "--out=out.py")
                 self.assertEqual((refused.returncode, refused.stderr.count("\n")), (2, 1))
                 self.assertIn("expected a GPU", refused.stderr)
                 self.assertEqual(list(self.place.iterdir()), [])
@@ -48,5 +49,6 @@ class Device(Runs):
         self.assertIn("no GPU for a training: Invalid generic resource", refused.stderr)
         done = self.run_with(*adapt, PATH=path)
         self.assertEqual(done.returncode, 0, done.stderr)
-        self.assertRegex((slurm.folder / "srun.log").read_text(), "--gpus=1 --time=9 .*adapt-detector .*--device=cuda")
+        self.assertRegex((slurm.folder / "srun.log").read_text(),
+                         "--gpus=1 --time=9 .*adapt-detector .*--device=cuda")
         self.assertNotIn("gpus", str(slurm.state["jobs"]))

@@ -66,7 +66,7 @@ struct Chunk
     }
 
     /** @return whether there was any row left */
-    bool Fill(RowLanes& source, const ChosenWindows& chosen)
+    bool Fill(RowLanes& source, const ChosenWindows& chosen, const Normaliser& normaliser)
     {
         const auto width = static_cast<std::size_t>(rows.size(2));
         std::vector<LaneRow> tick(lanes);
@@ -80,7 +80,7 @@ struct Chunk
                 float* to = rows.data_ptr<float>() + at * width;
                 if (row.features)
                 {
-                    std::copy_n(row.features, width, to);
+                    normaliser.Apply(row.features, to, 1);
                 }
                 else
                 {
@@ -115,7 +115,7 @@ struct Chunk
     }
 
     std::size_t lanes;
-    torch::Tensor rows;                         //!< features, [steps, lanes, features]
+    torch::Tensor rows;                         //!< normalised, [steps, lanes, features]
     torch::Tensor fresh;                        //!< whether a pair begins, [lanes, 1]
     torch::Tensor truth;                        //!< of WriteTruth(), [steps, lanes, its width]
     std::vector<const LabelledWindow*> windows; //!< those that count, else null
@@ -163,11 +163,9 @@ class StreamingTrainer : public TrainingCourse
      */
     torch::Tensor Forward(const Chunk& chunk, torch::Tensor& state);
 
-    /** @return the chunk's rows, on the device */
-    torch::Tensor Normalised(const Chunk& chunk) const;
-
     const TrainingData& m_data;
     ChosenWindows m_chosen;
+    Normaliser m_normaliser;
     torch::Device m_device;
     StreamingNetwork m_network;
     torch::Tensor m_classWeights;
@@ -192,8 +190,9 @@ StreamingTrainer::StreamingTrainer(const ModelConfig& model,
     : TrainingCourse(config),
       m_data(data),
       m_chosen(data),
+      m_normaliser(normaliser),
       m_device(FindDevice(config.device)),
-      m_network(model, normaliser, m_device),
+      m_network(model, m_device),
       m_classWeights(torch::tensor(at::ArrayRef<float>(
                                        ClassWeights(CountClasses(data), config.maxClassWeight)))
                          .to(m_device)),
@@ -206,18 +205,10 @@ StreamingTrainer::StreamingTrainer(const ModelConfig& model,
 }
 
 torch::Tensor
-StreamingTrainer::Normalised(const Chunk& chunk) const
-{
-    torch::Tensor rows = chunk.rows.to(m_device);
-    m_network.Normalise(rows);
-    return rows;
-}
-
-torch::Tensor
 StreamingTrainer::Forward(const Chunk& chunk, torch::Tensor& state)
 {
-    const torch::Tensor states =
-        m_network.Run(WithNoise(Normalised(chunk)), state.masked_fill(chunk.fresh.to(m_device), 0));
+    const torch::Tensor states = m_network.Run(WithNoise(chunk.rows.to(m_device)),
+                                               state.masked_fill(chunk.fresh.to(m_device), 0));
     state = states[-1].detach();
     return m_network.Classify(states);
 }
@@ -233,7 +224,7 @@ StreamingTrainer::RunEpoch(EpochReport& report, TrainingObserver& observer)
     {
         FollowCosine(report, i, batches);
         torch::Tensor& state = m_states[m_lanes.ChangeGroup()];
-        m_chunk.Fill(m_lanes, m_chosen);
+        m_chunk.Fill(m_lanes, m_chosen, m_normaliser);
         const torch::Tensor truth = m_chunk.truth.to(m_device);
         const torch::Tensor loss = CrossEntropy(Forward(m_chunk, state), truth, m_classWeights);
         const auto count = (ClassesOf(truth) * m_classWeights).sum().item<double>();
@@ -263,7 +254,7 @@ StreamingTrainer::Validate(EpochReport& report)
     RowLanes lanes(*m_data.dataset, m_heldOut, VALIDATION_LANES);
     Chunk chunk(VALIDATION_LANES, m_data.dataset->FeatureCount());
     torch::Tensor state = m_states[0].new_zeros({VALIDATION_LANES, m_states[0].size(1)});
-    while (chunk.Fill(lanes, m_chosen))
+    while (chunk.Fill(lanes, m_chosen, m_normaliser))
     {
         const torch::Tensor logits = Forward(chunk, state);
         const torch::Tensor truth = chunk.truth.to(m_device);
@@ -315,10 +306,10 @@ StreamingTrainer::MeasureHealthy()
     double weight = 0;
     RowLanes lanes(*m_data.dataset, m_learntFrom, VALIDATION_LANES);
     Chunk chunk(VALIDATION_LANES, m_data.dataset->FeatureCount());
-    while (chunk.Fill(lanes, m_chosen))
+    while (chunk.Fill(lanes, m_chosen, m_normaliser))
     {
         const torch::Tensor weights = chunk.HealthyWeights();
-        const torch::Tensor rows = Normalised(chunk).cpu().view({-1, features});
+        const torch::Tensor rows = chunk.rows.view({-1, features});
         const torch::Tensor weighted = rows * weights.unsqueeze(1);
         sum += weighted.sum(0);
         products += weighted.t().mm(rows);

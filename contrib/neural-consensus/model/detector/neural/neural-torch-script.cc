@@ -70,39 +70,11 @@ ConfigOf(const torch::jit::Module& module)
     return config;
 }
 
-/** What is kept of each peer, side by side. */
-struct Kept
+torch::Tensor
+IndicesOf(const std::vector<uint32_t>& peers)
 {
-    void Resize(std::size_t peers, std::size_t size)
-    {
-        width = size;
-        values.resize(peers * size);
-    }
-
-    torch::Tensor Of(const std::vector<uint32_t>& peers) const
-    {
-        torch::Tensor rows =
-            torch::empty({static_cast<int64_t>(peers.size()), static_cast<int64_t>(width)});
-        float* to = rows.data_ptr<float>();
-        for (const uint32_t peer : peers)
-        {
-            to = std::copy_n(values.data() + peer * width, width, to);
-        }
-        return rows;
-    }
-
-    void Put(const std::vector<uint32_t>& peers, const torch::Tensor& rows)
-    {
-        const float* from = rows.data_ptr<float>();
-        for (std::size_t i = 0; i < peers.size(); ++i)
-        {
-            std::copy_n(from + i * width, width, values.data() + peers[i] * width);
-        }
-    }
-
-    std::size_t width{0};
-    std::vector<float> values;
-};
+    return torch::tensor(std::vector<int64_t>(peers.begin(), peers.end()));
+}
 
 class ScriptScorer : public PeerScorer
 {
@@ -121,27 +93,30 @@ class ScriptScorer : public PeerScorer
 
     void SetPeerCount(std::size_t peers) override
     {
-        m_states.Resize(peers, m_config.hidden);
-        m_earlier.Resize(peers, m_config.hidden);
-        m_logits.Resize(peers, CLASS_COUNT);
+        for (torch::Tensor* kept : {&m_states, &m_earlier, &m_logits})
+        {
+            *kept =
+                at::constant_pad_nd(*kept, {0, 0, 0, static_cast<int64_t>(peers) - kept->size(0)});
+        }
     }
 
     void Forget(uint32_t peer) override
     {
-        std::fill_n(m_states.values.data() + peer * m_states.width, m_states.width, 0.0F);
+        m_states[peer].zero_();
     }
 
     void Take(const std::vector<uint32_t>& peers, const float* rows) override
     {
         const auto [logits, states] = Run(peers, rows, m_states);
-        m_earlier.Put(peers, m_states.Of(peers));
-        m_states.Put(peers, states);
-        m_logits.Put(peers, logits);
+        const torch::Tensor indices = IndicesOf(peers);
+        m_earlier.index_copy_(0, indices, m_states.index_select(0, indices));
+        m_states.index_copy_(0, indices, states);
+        m_logits.index_copy_(0, indices, logits);
     }
 
     void Score(const std::vector<uint32_t>& peers, Wanted, Scores* scores) override
     {
-        Tell(m_logits.Of(peers), scores);
+        Tell(m_logits.index_select(0, IndicesOf(peers)), scores);
     }
 
     bool CanPeek() const override
@@ -158,13 +133,14 @@ class ScriptScorer : public PeerScorer
     /** @return logits, [peers, classes], and states, [peers, state] */
     std::pair<torch::Tensor, torch::Tensor> Run(const std::vector<uint32_t>& peers,
                                                 const float* rows,
-                                                const Kept& states)
+                                                const torch::Tensor& states)
     {
         const c10::InferenceMode inference;
         const auto count = static_cast<int64_t>(peers.size());
         torch::Tensor input = torch::empty({count, static_cast<int64_t>(m_width)});
         std::copy_n(rows, peers.size() * m_width, input.data_ptr<float>());
-        const c10::IValue answer = m_module.forward({input, states.Of(peers)});
+        const c10::IValue answer =
+            m_module.forward({input, states.index_select(0, IndicesOf(peers))});
         const auto isRight = [count](const c10::IValue& value, std::size_t width) {
             return value.isTensor() && value.toTensor().scalar_type() == torch::kFloat &&
                    value.toTensor().sizes() ==
@@ -198,9 +174,10 @@ class ScriptScorer : public PeerScorer
     torch::jit::Module m_module;
     std::string m_path;
     std::size_t m_width; //!< features of a row
-    Kept m_states;       //!< after the last row of each peer
-    Kept m_earlier;      //!< before it
-    Kept m_logits;
+    //! After the last row of each peer, [peers, state]
+    torch::Tensor m_states{torch::zeros({0, static_cast<int64_t>(m_config.hidden)})};
+    torch::Tensor m_earlier{m_states}; //!< before that row
+    torch::Tensor m_logits{torch::zeros({0, CLASS_COUNT})};
 };
 
 /** @return the module, on the CPU wherever it was saved */

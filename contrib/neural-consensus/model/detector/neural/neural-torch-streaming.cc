@@ -2,30 +2,16 @@
 
 #include "neural-torch-network.h"
 
-#include <cmath>
 #include <torch/torch.h>
 
 namespace ns3::neural
 {
 
-namespace
-{
-
-torch::Tensor
-ToTensor(const std::vector<float>& values)
-{
-    return torch::tensor(at::ArrayRef<float>(values.data(), values.size()));
-}
-
-} // namespace
-
 class StreamingNetwork::Layers : public torch::nn::Module
 {
   public:
-    Layers(const ModelConfig& config, const Normaliser& normaliser)
-        : dropout(config.dropout),
-          mean(register_buffer("mean", ToTensor(normaliser.Mean()))),
-          factor(register_buffer("factor", ToTensor(normaliser.Scale()).reciprocal()))
+    explicit Layers(const ModelConfig& config)
+        : dropout(config.dropout)
     {
         const auto features = static_cast<int64_t>(config.Inputs().size());
         const auto hidden = static_cast<int64_t>(config.hidden);
@@ -37,9 +23,7 @@ class StreamingNetwork::Layers : public torch::nn::Module
         whitening = register_parameter("whitening", torch::eye(features), false);
     }
 
-    double dropout;       //!< share of units dropped in training
-    torch::Tensor mean;   //!< of the features
-    torch::Tensor factor; //!< one over their scale
+    double dropout; //!< share of units dropped in training
     torch::nn::Linear input{nullptr};
     torch::nn::GRU gru{nullptr};
     torch::nn::Sequential classifier{nullptr};
@@ -47,24 +31,10 @@ class StreamingNetwork::Layers : public torch::nn::Module
     torch::Tensor whitening; //!< brings their covariance to 1
 };
 
-StreamingNetwork::StreamingNetwork(const ModelConfig& config,
-                                   const Normaliser& normaliser,
-                                   const c10::Device& device)
-    : m_layers(std::make_shared<Layers>(config, normaliser))
+StreamingNetwork::StreamingNetwork(const ModelConfig& config, const c10::Device& device)
+    : m_layers(std::make_shared<Layers>(config))
 {
     m_layers->to(device);
-}
-
-void
-StreamingNetwork::Normalise(torch::Tensor& rows) const
-{
-    // asinh(x) = log(|x| + sqrt(x^2 + 1)) with the sign of x, which LibTorch vectorises, unlike its
-    // own asinh. What would be clipped afterwards is clipped before, so that no square overflows.
-    const double most = std::sinh(static_cast<double>(Normaliser::CLIP));
-    rows.sub_(m_layers->mean).mul_(m_layers->factor).clamp_(-most, most);
-    torch::Tensor size = rows.square();
-    size.add_(1).sqrt_().add_(rows.abs()).log_();
-    at::copysign_out(rows, size, rows);
 }
 
 torch::Tensor

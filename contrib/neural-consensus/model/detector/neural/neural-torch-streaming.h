@@ -33,15 +33,9 @@ class StreamingNetwork
   public:
     /**
      * @param config sizes
-     * @param normaliser of the features
      * @param device to put the parameters on
      */
-    StreamingNetwork(const ModelConfig& config,
-                     const Normaliser& normaliser,
-                     const c10::Device& device);
-
-    /** Normaliser::Apply() for [..., features], in place. */
-    void Normalise(at::Tensor& rows) const;
+    StreamingNetwork(const ModelConfig& config, const c10::Device& device);
 
     /**
      * @param rows normalised, [ticks, pairs, features]

@@ -8,6 +8,7 @@
 #include "shipped-file.h"
 
 #include <algorithm>
+#include <cmath>
 #include <cstdlib>
 #include <cstring>
 #include <nlohmann/json.hpp>
@@ -136,7 +137,7 @@ class PythonScorer : public BatchScorer
             std::ranges::copy(take(CLASS_COUNT), scores[i].probability.begin());
             const auto causes = take(CAUSE_COUNT);
             scores[i].cause =
-                std::ranges::max(causes) > 0 ? LikeliestCause(causes.data()) : FailureCause::NONE;
+                std::isnan(causes.front()) ? FailureCause::NONE : LikeliestCause(causes.data());
             scores[i].anomaly = take(1).front();
             std::ranges::copy(take(m_stateSize), m_states[m_asked[i]].begin());
         }
