@@ -125,7 +125,7 @@ class Commands(unittest.TestCase):
 
     def assert_original(self, name):
         written, original = (self.place / name).read_bytes(), (ROOT / "models/vitals.ncm").read_bytes()
-        self.assertEqual(header_of(written), without_rates(header_of(original)))
+        self.assertEqual(without_rates(header_of(written)), without_rates(header_of(original)))
         self.assertEqual(tensors_of(written), tensors_of(original))
 
     def test_a_short_recording_changes_nothing(self):

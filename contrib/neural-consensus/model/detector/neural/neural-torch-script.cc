@@ -95,8 +95,9 @@ class ScriptScorer : public PeerScorer
     {
         for (torch::Tensor* kept : {&m_states, &m_earlier, &m_logits})
         {
-            *kept =
-                at::constant_pad_nd(*kept, {0, 0, 0, static_cast<int64_t>(peers) - kept->size(0)});
+            const int64_t more = static_cast<int64_t>(peers) - kept->size(0);
+            *kept = more < 0 ? kept->slice(0, 0, more)
+                             : torch::cat({*kept, kept->new_zeros({more, kept->size(1)})});
         }
     }
 
