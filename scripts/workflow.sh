@@ -20,7 +20,7 @@ $(cat workflow/targets.txt)
 Options:
   --config STUDY='{"KEY": VALUE}'  changes settings of workflow/STUDY/settings.yaml
   --configfile FILE                the same from a file; for plan, a changed copy of configs/default.yaml
-  --device=cuda                    trains the classifiers of models on a GPU; Slurm's jobs ask for one
+  --device=cuda                    trains new classifiers on a GPU; Slurm's jobs ask for one
   --dry-run                        lists the steps, and runs none
   --slurm --jobs N                 runs each step as a job of Slurm, N at a time; needs Snakemake 7
   --executor slurm --jobs N        the same with Snakemake 8 or later and its plugin; not tried

@@ -18,11 +18,6 @@ def training_of(settings: Settings, name: str) -> str:
     return settings.get(name) or f"--profile={name} {settings['training']}"
 
 
-def rules_option(settings: Settings, name: str, chosen: str) -> str:
-    """Names the file of the chosen report rules, unless the recipe has its own."""
-    return "" if "--report-rules" in training_of(settings, name) else f"--report-rules={chosen}"
-
-
 def training_with_forecast(settings: Settings, name: str) -> str:
     """Names the pinned forecast, unless the recipe has its own."""
     training = training_of(settings, name)
@@ -33,3 +28,9 @@ def training_with_forecast(settings: Settings, name: str) -> str:
         print(f"workflow.sh: models/{source}.ncm is not the pinned file, so {name} may get another forecast "
               "than its card says", file=sys.stderr)
     return f"{training} --forecast=models/{source}.ncm"
+
+
+def options_of(settings: Settings, name: str, chosen_rules: str) -> str:
+    """Of train-detector. They name the file of the chosen report rules, unless the recipe has its own."""
+    training = training_with_forecast(settings, name)
+    return training if "--report-rules" in training else f"{training} --report-rules={chosen_rules}"

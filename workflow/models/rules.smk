@@ -79,8 +79,7 @@ rule train_model:
         history="results/{models}/{shipped}.csv",
     params:
         build=BUILD,
-        training=lambda wildcards: recipes.training_with_forecast(MODELS[wildcards.models], wildcards.shipped),
-        rules=lambda wildcards, input: recipes.rules_option(MODELS[wildcards.models], wildcards.shipped, input.rules),
+        training=lambda wildcards, input: recipes.options_of(MODELS[wildcards.models], wildcards.shipped, input.rules),
         data=shards_as_data,
     threads: CORES  # It uses one, but holds all rows in memory, so no second training may run beside it.
     resources:
@@ -89,7 +88,7 @@ rule train_model:
     message:
         "Training {output.model}"
     shell:
-        "{PROGRAMS}/train-detector {params.training} {params.rules} {params.data} --device={DEVICE}"
+        "{PROGRAMS}/train-detector {params.training} {params.data} --device={DEVICE}"
         " --out={output.model} --history={output.history}"
 
 
