@@ -13,7 +13,7 @@ namespace
 {
 
 /** One step of one window. The gates are in LibTorch's order: input, forget, cell, output. */
-NC_WIDE_VECTORS void
+NC_WIDEST_VECTORS void
 StepUnits(const float* __restrict gates,
           float* __restrict cells,
           float* __restrict outputs,
