@@ -45,11 +45,16 @@ def simulate(folder, *options):
 class Browsing(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        from selenium import webdriver
-        from selenium.webdriver.chrome.service import Service
         folder = tempfile.TemporaryDirectory()
         cls.addClassCleanup(folder.cleanup)
         cls.place = Path(folder.name)
+        cls.browser = cls.start_browser()
+        cls.addClassCleanup(cls.browser.quit)
+
+    @classmethod
+    def start_browser(cls):
+        from selenium import webdriver
+        from selenium.webdriver.chrome.service import Service
         options = webdriver.ChromeOptions()
         options.binary_location = shutil.which("chromium")
         for each in ("headless", "disable-gpu", "disable-quic", "no-first-run", "disable-sync",
@@ -58,8 +63,7 @@ class Browsing(unittest.TestCase):
             options.add_argument(f"--{each}")
         if os.geteuid() == 0:
             options.add_argument("--no-sandbox")  # without which it refuses to start
-        cls.browser = webdriver.Chrome(service=Service(shutil.which("chromedriver")), options=options)
-        cls.addClassCleanup(cls.browser.quit)
+        return webdriver.Chrome(service=Service(shutil.which("chromedriver")), options=options)
 
     def setUp(self):
         self.resize(800)

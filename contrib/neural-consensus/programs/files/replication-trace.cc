@@ -133,13 +133,16 @@ ReplicationTrace::Commit() const
             rows.emplace_back(request->second, &copy);
         }
     }
-    std::sort(rows.begin(), rows.end(), [](const auto& a, const auto& b) {
-        const auto key = [](const auto& row) {
-            const Copy& copy = *row.second;
-            return std::tie(row.first, copy.client, copy.request, copy.server, copy.index);
-        };
-        return key(a) < key(b);
+    const auto key = [](const auto& row) {
+        const Copy& copy = *row.second;
+        return std::tie(row.first, copy.client, copy.request, copy.server, copy.index);
+    };
+    std::ranges::stable_sort(rows, {}, key);
+    // A server that restarts executes its stored blocks again, but has known them before.
+    const auto replays = std::ranges::unique(rows, [&key](const auto& first, const auto& later) {
+        return !later.second->logged && key(first) == key(later);
     });
+    rows.erase(replays.begin(), replays.end());
     AtomicFile file(m_path);
     file.Stream() << "call_s,client,server,index,logged_s,stored_s,committed_s\n";
     for (const auto& [call, copy] : rows)

@@ -20,6 +20,7 @@
 #include <iterator>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 
 namespace ns3
@@ -123,7 +124,7 @@ ReadReasons(const std::string& path)
 }
 
 Json
-ReadMistakes(const std::string& path)
+ReadMistakes(const std::string& path, Alarms& alarms)
 {
     codec::CsvTable table(path, {"start_s", "end_s", "observer", "target", "detector"});
     Json mistakes = Json::array();
@@ -134,8 +135,33 @@ ReadMistakes(const std::string& path)
                             {"observer", table.Number<uint32_t>(2)},
                             {"target", table.Number<uint32_t>(3)},
                             {"detector", table.Cell(4)}});
+        // A suspicion may become false long after its start, as when its server restarts.
+        auto& times = alarms[{table.Number<uint32_t>(2), table.Number<uint32_t>(3)}];
+        times.insert(std::ranges::upper_bound(times, MicrosOf(table, 0)), MicrosOf(table, 0));
     }
     return mistakes;
+}
+
+/** @return the first proof of each rule against each server */
+Json
+ReadProofs(const std::string& path)
+{
+    codec::CsvTable table(path, {"time_s", "observer", "accused", "rule", "term", "index"});
+    std::set<std::pair<uint32_t, std::string>> told;
+    Json proofs = Json::array();
+    while (table.Next())
+    {
+        if (told.emplace(table.Number<uint32_t>(2), table.Cell(3)).second)
+        {
+            proofs.push_back({{"time", MicrosOf(table, 0)},
+                              {"observer", table.Number<uint32_t>(1)},
+                              {"accused", table.Number<uint32_t>(2)},
+                              {"rule", table.Cell(3)},
+                              {"term", table.Cell(4)},
+                              {"index", table.Cell(5)}});
+        }
+    }
+    return proofs;
 }
 
 /** @return the numbers of a cell such as 1/2 */
@@ -387,7 +413,7 @@ ReadRunData(const std::string& folder, const std::string& name, bool quiet)
     }
     if (exists("mistakes.csv"))
     {
-        run["mistakes"] = ReadMistakes(path("mistakes.csv"));
+        run["mistakes"] = ReadMistakes(path("mistakes.csv"), alarms);
     }
     const Json incidents =
         exists("incidents.csv") ? ReadIncidents(path("incidents.csv")) : Json::array();
@@ -397,6 +423,10 @@ ReadRunData(const std::string& folder, const std::string& name, bool quiet)
     if (exists("incident-log.csv"))
     {
         run["incidentLog"] = ReadIncidentLog(path("incident-log.csv"));
+    }
+    if (exists("proofs.csv"))
+    {
+        run["proofs"] = ReadProofs(path("proofs.csv"));
     }
     if (exists("congestion.csv"))
     {

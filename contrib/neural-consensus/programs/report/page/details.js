@@ -6,6 +6,16 @@
 const during = ({ start, end, run }, decimals) =>
   `from ${exactly(start, decimals)} on, ${end < run.end ? `for ${inWords(end - start)}` : "to the end of the run"}`;
 
+/** What a server has signed, by the rule of the proof against it (doc/design/evidence.md). */
+const OFFENCES = {
+  "double-vote": "two different votes",
+  "two-leaders": "votes for two leaders",
+  "false-certificate": "a certificate without valid votes",
+  "two-entries": "two different entries",
+  "false-acknowledgement": "an acknowledgement of more entries than the leader had sent",
+  "double-proposal": "two different proposals",
+};
+
 class Details {
   constructor(place, course) {
     this.place = d3.select(place);
@@ -20,6 +30,7 @@ class Details {
       incident: this.#showIncident,
       suspicion: this.#showSuspicion,
       mistake: this.#showMistake,
+      congestion: this.#showCongestion,
       operation: this.#showOperation,
       server: this.#showServer,
     };
@@ -48,6 +59,8 @@ class Details {
     this.#say(
       `It holds ${during(fault, 3)}.${settings && ` Settings: ${settings}.`}`,
       ...(row.incidents ?? []).map(({ diagnosis, why }) => `Diagnosis by ${detector}: ${diagnosis}. ${why}`),
+      row.incidents?.every(({ why }) => why !== row.why_not_scored) && row.why_not_scored && `Not scored. ${row.why_not_scored}`,
+      ...(fault.failureClass === "byzantine" ? this.#proofsAgainst(run, fault) : []),
       failover && detection != null &&
         `The failover took ${secondsInWords(failover)}, of which ${secondsInWords(detection)} passed until a server asked for votes.`,
       overlaps.length > 0 && `It overlaps ${overlaps.slice(0, 8).join(", ")}${overlaps.length > 8 ? " and more" : ""}.`,
@@ -69,7 +82,23 @@ class Details {
       known >= 0 && `The incident got these words at ${exactly(known, 1)}.`,
       outcome !== "missed" && titles && `It is ${outcome === "repeated" ? "a repetition" : outcome} about ${titles}.`,
       why,
+      ...(incident.proven ? this.#proofsAgainst(run, incident) : []),
     );
+  }
+
+  /** A sentence for each offence that was proven of the server of a fault or an incident. */
+  #proofsAgainst(run, { server }) {
+    return run.proofs.filter(({ accused }) => accused === server).map(({ time, observer, rule, term, index }) => {
+      const place = run.system === "Tendermint" ? `at height ${term}, in round ${index}`
+        : `in term ${term}${+index > 0 ? `, at index ${index}` : ""}`;
+      return `Proof: from ${exactly(time, 3)} on, server ${observer} can show that server ${server} has signed ` +
+        `${OFFENCES[rule] ?? rule} ${place}.`;
+    });
+  }
+
+  #showCongestion(run, span) {
+    this.heading.text(slownessOf(span.place));
+    this.#say(`It is slow ${during(span, 1)}, without a fault.`);
   }
 
   #showServer(run, { server }) {
@@ -94,7 +123,7 @@ class Details {
     const width = 320;
     const svg = this.place.append("svg").attr("viewBox", `0 0 ${width} ${height}`);
     const x = d3.scaleLinear([from, to], [50, width - 12]);
-    const axis = d3.axisBottom(x).ticks(5).tickFormat((each) => `${+(each / unit.size).toFixed(3)} ${unit.name}`);
+    const axis = d3.axisBottom(x).ticks(3).tickFormat((each) => `${+(each / unit.size).toFixed(3)} ${unit.name}`);
     svg.append("g").attr("transform", `translate(0,${height - 20})`).call(axis);
     return { svg, x };
   }
@@ -108,6 +137,7 @@ class Details {
       suspicion.start < start && `The suspicion had begun ${inWords(start - suspicion.start)} before.`,
     );
     this.#explain(run, suspicion);
+    this.#showBeats(run, mistake, suspicion.start < start ? "false" : "suspected");
   }
 
   #showSuspicion(run, suspicion) {
@@ -118,18 +148,26 @@ class Details {
       mistake && `From ${exactly(mistake.start, 3)} on, this is a false positive.`,
     );
     this.#explain(run, suspicion);
+    this.#showBeats(run, suspicion, "suspected");
   }
 
-  /** Says what led to a suspicion, and draws the heartbeats from before the last one that arrived. */
-  #explain(run, { detector, observer, target, start, level, reason }) {
+  /** Says what led to a suspicion. */
+  #explain(run, { detector, start, level, reason }) {
     const faults = run.faultsAt(start).map((fault) => `${fault.title}, begun ${inWords(start - fault.start)} before`);
     this.#say(
       reason ? `The ${reason} of ${detector} decided it.` : `The level of ${detector} had reached ${level}.`,
       `Faults at its start: ${faults.join("; ") || "none"}.`,
     );
+  }
+
+  /** Draws the heartbeats from before the last one that arrived, or from a restart since then. */
+  #showBeats(run, { observer, target, start }, label) {
     const beats = run.heartbeatsOf(observer, target);
     const arrived = beats.filter(({ sent, delay }) => delay >= 0 && sent + delay <= start);
     const arrivals = arrived.map(({ sent, delay }) => sent + delay).sort(d3.ascending);
+    const restarts = [target, observer].map((server) => ({ server, ago: start - run.restartBefore(server, start) }))
+      .filter(({ ago }) => ago < Math.max(start - (arrivals.at(-1) ?? start), 2 * SECOND));
+    this.#say(...restarts.map(({ server, ago }) => `Server ${server} had restarted ${inWords(ago)} before.`));
     if (arrivals.length === 0) {
       this.#say(run.hasHeartbeats ? "No heartbeat had arrived." : "The run has no heartbeats (--heartbeat-trace).");
       return;
@@ -137,11 +175,11 @@ class Details {
     const usual = d3.median(d3.pairs(arrivals.slice(-20), (a, b) => b - a));
     const silence = start - arrivals.at(-1);
     this.#say(`The last heartbeat had arrived ${inWords(silence)} before${usual ? `; usual gaps were ${inWords(usual)}` : ""}.`);
-    const before = Math.max(2 * SECOND, 1.4 * silence);
-    this.#drawBeats(beats.filter(({ sent }) => sent >= start - before && sent <= start + SECOND / 2), start, before);
+    const before = Math.max(2 * SECOND, 1.4 * Math.min(silence, ...restarts.map(({ ago }) => ago)));
+    this.#drawBeats(beats.filter(({ sent }) => sent >= start - before && sent <= start + SECOND / 2), start, before, label);
   }
 
-  #drawBeats(beats, start, before) {
+  #drawBeats(beats, start, before, label) {
     const { svg, x } = this.#chart(-before, before / 4, 90, { size: SECOND, name: "s" });
     for (const [y, text] of [[14, "sent"], [50, "arrived"]]) {
       svg.append("text").attr("y", y + 4).attr("font-size", 11).text(text);
@@ -155,7 +193,7 @@ class Details {
       line.append("title").text(`${sequence}: ${isLost ? "lost" : `took ${inWords(delay)}`}`);
     }
     svg.append("line").attr("x1", x(0)).attr("x2", x(0)).attr("y1", 4).attr("y2", 70).attr("stroke", COLOUR.ink);
-    svg.append("text").attr("x", x(0) + 3).attr("y", 66).attr("font-size", 11).text("suspected");
+    svg.append("text").attr("x", x(0) + 3).attr("y", 66).attr("font-size", 11).text(label);
   }
 
   #showOperation(run, { call, took, isPut, key, client, copies }) {
@@ -193,6 +231,11 @@ class Details {
     if (took >= 0) {
       svg.append("line").attr("x1", x(took)).attr("x2", x(took)).attr("y1", 2).attr("y2", height - 20).attr("stroke", COLOUR.ink);
     }
+    const legend = this.place.append("p").attr("class", "legend");
+    for (const [, text, colour] of marks.filter(([station]) => copies.some((copy) => copy[station] >= 0))) {
+      legend.append("span").text(text).append("i").style("background", colour).lower();
+    }
+    legend.append("span").text(took >= 0 ? "│ answer" : "");
     const timesAt = (copy) => marks.map(([station]) => (copy[station] < 0 ? "" : inWords(copy[station])));
     const rows = copies.map((copy) => [copy.server, copy.index, ...timesAt(copy)]);
     tableOf(this.place.node(), ["server", "entry", ...marks.map(([, text]) => text)], rows);

@@ -6,7 +6,12 @@
 const byId = (id) => document.getElementById(id);
 const clamp = (value, least, most) => Math.min(Math.max(value, least), most);
 
+/** Safari throws after 100 changes of the address in 30 s. Beyond this many, there is one a second at most. */
+const PROMPT_ADDRESSES = 50;
+
 class Course {
+  #written = []; // when the address has changed
+
   constructor(runs) {
     this.runs = runs;
     this.whole = [d3.min(runs, (run) => run.begin), d3.max(runs, (run) => run.end)];
@@ -25,6 +30,7 @@ class Course {
 
   /** Shows what the address holds. What it lacks, or what these runs do not have, is as at first. */
   readAddress() {
+    clearTimeout(this.timer);
     const given = new URLSearchParams(location.hash.slice(1));
     const time = (name, usual) => (Number.isFinite(parseFloat(given.get(name))) ? parseFloat(given.get(name)) * SECOND : usual);
     const server = (name) => this.servers.find((id) => String(id) === given.get(name));
@@ -48,15 +54,20 @@ class Course {
     const seconds = (time) => +(time / SECOND).toFixed(6);
     const chosen = choice && `${this.runs.indexOf(choice.run)}.${choice.type}.${choice.index}`;
     const values = { from: seconds(from), to: seconds(to), at: seconds(moment), detector, server, observer, choice: chosen };
-    history.replaceState(null, "", `#${new URLSearchParams(Object.entries(values).filter(([, value]) => value != null))}`);
+    const isOpening = chosen && !location.hash.includes("choice="); // so that Back closes the details
+    const address = `#${new URLSearchParams(Object.entries(values).filter(([, value]) => value != null))}`;
+    history[isOpening ? "pushState" : "replaceState"](null, "", address);
+    this.#written.push(performance.now());
   }
 
-  /** Draws after a change. Browsers limit changes of the address, so it waits for a drag to end. */
+  /** Draws after a change. The address waits for a drag to end, or for a key to be released. */
   update(isDragging = false) {
     this.draw();
     clearTimeout(this.timer);
-    if (isDragging) {
-      this.timer = setTimeout(() => this.#writeAddress(), 100);
+    this.#written = this.#written.filter((time) => time > performance.now() - 30000);
+    const isBusy = this.#written.length >= PROMPT_ADDRESSES;
+    if (isDragging || isBusy) {
+      this.timer = setTimeout(() => this.#writeAddress(), isBusy ? 1000 : 100);
     } else {
       this.#writeAddress();
     }
@@ -79,6 +90,8 @@ class Course {
       this.#lookAt(thing.target, thing.observer);
     } else if (thing?.server > 0 && (thing.server !== this.server || thing.type !== "server")) {
       this.#lookAt(thing.server);
+    } else if (thing?.links?.length > 0) {
+      this.#lookAt(...thing.links[0]); // as the receiver sees the sender
     }
     const length = this.window[1] - this.window[0];
     if (!this.shows(this.moment)) {
@@ -113,10 +126,17 @@ class Course {
     this.window = [start, start + size];
   }
 
+  /** Holds the moment in its place, or else the start of a chosen fault or incident, with what follows it. */
   zoom(factor) {
     const [from, to] = this.window;
-    const centre = this.shows(this.moment) ? this.moment : (from + to) / 2;
-    this.#move(centre - (centre - from) / factor, (to - from) / factor);
+    const length = (to - from) / factor;
+    if (["fault", "incident"].includes(this.choice?.type) && this.shows(this.choice.start)) {
+      this.#move(this.choice.start - length / 4, length);
+      this.moment = clamp(this.moment, ...this.window);
+    } else {
+      const centre = this.shows(this.moment) ? this.moment : (from + to) / 2;
+      this.#move(centre - (centre - from) / factor, length);
+    }
     this.update();
   }
 
@@ -128,11 +148,13 @@ class Course {
     }
   }
 
-  /** Downloads the timelines as they are zoomed, with three times the pixels of a screen. */
+  /** Downloads the timelines as they are zoomed, with up to three times the pixels of a screen. */
   #save() {
     const parts = this.runs.map((run) => new Timeline(document.createElement("canvas"), run, this));
-    parts.forEach((part) => part.draw(1000, 3, true));
     const margin = 30;
+    parts.forEach((part) => part.draw(1000, 1, true));
+    const ratio = sharpest(3, d3.sum(parts, ({ canvas }) => canvas.height + margin));
+    parts.forEach((part) => part.draw(1000, ratio, true));
     const picture = document.createElement("canvas");
     picture.width = parts[0].canvas.width + 2 * margin;
     picture.height = d3.sum(parts, ({ canvas }) => canvas.height + margin);
@@ -149,9 +171,10 @@ class Course {
 
   #listenToControls() {
     const requests = () => (this.choice?.run ?? this.runs[0]).operations.map((thing) => ({ time: thing.call, thing }));
+    const events = () => this.events.filter(({ thing }) => thing.type !== "suspicion" || thing.detector === thing.run.shown(this.detector));
     const actions = [
-      ["earlier", "p", () => this.#step(this.events, -1)],
-      ["later", "n", () => this.#step(this.events, 1)],
+      ["earlier", "p", () => this.#step(events(), -1)],
+      ["later", "n", () => this.#step(events(), 1)],
       ["previous", ",", () => this.#step(requests(), -1)],
       ["next", ".", () => this.#step(requests(), 1)],
       ["closer", "+=", () => this.zoom(2)],
@@ -160,9 +183,15 @@ class Course {
       ["save", "", () => this.#save()],
     ];
     actions.forEach(([id, , action]) => byId(id).addEventListener("click", action));
-    document.addEventListener("keydown", ({ key, target, ctrlKey, metaKey, altKey }) => {
-      if (!ctrlKey && !metaKey && !altKey && target.tagName !== "SELECT") {
-        actions.find(([, keys]) => [...keys].includes(key.toLowerCase()))?.[2]();
+    document.addEventListener("keydown", (event) => {
+      const { key, target, ctrlKey, metaKey, altKey } = event;
+      const action = actions.find(([, keys]) => [...keys].includes(key.toLowerCase()))?.[2];
+      const isTyping = target.id === "server" && key === "0" && this.servers.length >= 10;
+      if (key === "Escape" && this.choice) {
+        this.choose(undefined, this.moment);
+      } else if (action && !ctrlKey && !metaKey && !altKey && !isTyping) {
+        event.preventDefault(); // or a menu would take the key, too
+        action();
       }
     });
     byId("requests").hidden = this.runs.every(({ operations }) => operations.length === 0);

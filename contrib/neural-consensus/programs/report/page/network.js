@@ -15,6 +15,7 @@ const LINK = {
   slow: { colour: colourOf("slow"), width: 3, dashes: null },
   silent: { colour: COLOUR.ink, width: 1.5, dashes: "5 4" },
 };
+const [SIZE, RADIUS] = [300, 92];
 
 class Network {
   constructor(place, run, course) {
@@ -24,13 +25,11 @@ class Network {
     if (course.runs.length > 1) {
       d3.select(this.figure).append("h3").text(run.name);
     }
-    const size = 300;
-    const radius = 104;
     this.places = run.servers.map((id, i) => {
       const angle = (2 * Math.PI * i) / run.count;
-      return { id, x: size / 2 + radius * Math.sin(angle), y: size / 2 - radius * Math.cos(angle) };
+      return { id, x: SIZE / 2 + RADIUS * Math.sin(angle), y: SIZE / 2 - RADIUS * Math.cos(angle) };
     });
-    this.svg = d3.select(this.figure).append("svg").attr("viewBox", `-30 22 ${size + 60} ${size - 20}`);
+    this.svg = d3.select(this.figure).append("svg").attr("viewBox", `-45 -6 ${SIZE + 90} ${SIZE + 12}`);
     this.svg.attr("role", "img").attr("aria-label", `Servers of ${run.name} at the chosen moment`);
     this.caption = this.figure.appendChild(document.createElement("figcaption"));
   }
@@ -45,11 +44,13 @@ class Network {
       }
     }
     const faults = run.faultsAt(time);
-    const suspicions = run.suspicionsAt(time);
+    const { choice } = this.course;
+    const detector = choice?.run === run && choice.observer ? choice.detector : run.shown(this.course.detector);
+    const suspicions = run.suspicionsAt(time, detector);
     for (const place of this.places) {
       this.#drawServer(place, time, faults, suspicions);
     }
-    this.caption.textContent = this.#describe(time, faults, suspicions);
+    this.caption.textContent = this.#describe(time, faults, suspicions, detector);
   }
 
   #drawLink(a, b, time) {
@@ -80,14 +81,20 @@ class Network {
       return;
     }
     const observers = new Set(suspicions.filter((each) => each.target === id).map((each) => each.observer));
-    const texts = [look.text, observers.size > 0 && `suspected by ${counted(observers.size, "peer")}`].filter(Boolean);
+    const texts = [look.text, ...(observers.size > 0 ? ["suspected", `by ${counted(observers.size, "peer")}`] : [])].filter(Boolean);
+    // Outside of the circle, where no other server is.
+    const [right, down] = [(x - SIZE / 2) / RADIUS, (y - SIZE / 2) / RADIUS];
+    const isBeside = Math.abs(right) > 0.65;
+    const height = 15 * texts.length;
+    const top = isBeside ? -height / 2 : down > 0 ? size + 2 : -size - 4 - height;
     texts.forEach((text, i) => {
-      const line = group.append("text").attr("text-anchor", "middle").attr("y", size + 14 + 13 * i);
-      line.attr("class", "note").text(text);
+      const line = group.append("text").attr("class", "note").attr("y", top + 12 + 15 * i).text(text);
+      line.attr("x", isBeside ? Math.sign(right) * (size + 4) : 0);
+      line.attr("text-anchor", isBeside ? (right > 0 ? "start" : "end") : "middle");
     });
   }
 
-  #describe(time, faults, suspicions) {
+  #describe(time, faults, suspicions, detector) {
     const { run } = this;
     const leader = run.leaderAt(time);
     const { verb } = run.roleWords;
@@ -98,9 +105,9 @@ class Network {
       ...(verb ? [leader ? `Server ${leader} ${verb}.` : "No server leads."] : []),
       broken ? `Broken: ${broken}.` : "Nothing is broken.",
       run.detectors.length === 0 ? "No detector watches."
-        : suspected.length > 0 ? `Suspected: ${suspected.join(", ")}.` : "No server is suspected.",
+        : suspected.length > 0 ? `${detector} suspects ${serversIn(suspected)}.` : `${detector} suspects no server.`,
       ...(run.incidentLog ? [this.#diagnosisAt(time)] : []),
-      ...(liars.size > 0 ? [`Proven liars: ${[...liars].join(", ")}.`] : []),
+      ...(liars.size > 0 ? [`Proven to have lied: ${serversIn([...liars])}.`] : []),
       ...(run.hasHeartbeats ? [] : ["The lines show injected faults; with --heartbeat-trace, they show delays."]),
     ].join(" ");
   }

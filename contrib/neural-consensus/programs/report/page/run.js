@@ -26,6 +26,8 @@ function inWords(micros) {
 const secondsInWords = (seconds) => (seconds == null ? "–" : inWords(seconds * SECOND));
 const exactly = (time, decimals = 6) => `${(time / SECOND).toFixed(decimals)} s`;
 const counted = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s"}`;
+const slownessOf = (place) => `${place.startsWith("the path ") ? "Natural slowness" : "Congestion"} of ${place}`;
+const serversIn = (ids) => `${ids.length === 1 ? "server" : "servers"} ${ids.join(", ")}`;
 
 const CUTTING_FAULTS = ["partition", "blackout"];
 const IMPAIRING_FAULTS = ["slow-link", "omission", "flapping"];
@@ -85,7 +87,7 @@ class Run {
       failureClass: classOf(fault),
     }));
     this.injected = this.faults.filter(({ detail }) => detail !== "cause=no-path"); // those of the summary
-    this.incidents = data.incidents.map((each) => ({ ...each, server: +each.target })).sort((a, b) => a.start - b.start);
+    this.incidents = data.incidents.map((each) => ({ ...each, ...Run.#placeOf(each.target) })).sort((a, b) => a.start - b.start);
     this.verdicts = data.verdicts || {};
     for (const verdicts of Object.values(this.verdicts).flatMap(Object.values)) {
       [verdicts.live, verdicts.time, verdicts.anomalyTime] = [verdicts.live, verdicts.time, verdicts.anomaly_time].map(timesOf);
@@ -104,6 +106,7 @@ class Run {
       span.reason = reasons.get([span.start, span.observer, span.target, span.detector].join());
     }
     this.congestion = data.congestion ?? [];
+    this.proofs = data.proofs ?? [];
     this.incidentLog = data.incidentLog; // older runs have none
     this.mistakes = data.mistakes || [];
     this.heartbeats = data.heartbeats ?? {};
@@ -118,6 +121,7 @@ class Run {
       incident: this.incidents,
       suspicion: this.suspicions,
       mistake: this.mistakes,
+      congestion: this.congestion,
       operation: this.operations,
       server: this.servers.map((server) => ({ server })),
     };
@@ -129,6 +133,11 @@ class Run {
   /** The verdicts and rows of a detector, or those of the main one if it has none in this run. */
   tableOf(detector) {
     return this.summary.brief.find((table) => table.detector === detector) ?? this.summary.brief[0];
+  }
+
+  /** The name of the detector that the page is about. */
+  shown(detector) {
+    return this.tableOf(detector).detector || this.detectors[0];
   }
 
   /** The other faults that held at some time of this one. */
@@ -250,6 +259,12 @@ class Run {
     return Infinity;
   }
 
+  /** When a server last came back before a time, -Infinity if it never had. */
+  restartBefore(server, time) {
+    const { time: times, role } = this.roles.get(server);
+    return times.findLast((each, i) => each <= time && role[i - 1] === "down" && role[i] !== "down") ?? -Infinity;
+  }
+
   #readOperations(operations, replication) {
     this.operations = [];
     if (!operations) {
@@ -321,8 +336,8 @@ class Run {
     return this.faults.filter(({ start, end, isEndless }) => start <= time && (time < end || isEndless));
   }
 
-  suspicionsAt(time) {
-    return this.suspicions.filter(({ start, end }) => start <= time && time < end);
+  suspicionsAt(time, name) {
+    return this.suspicions.filter(({ detector, start, end }) => detector === name && start <= time && time < end);
   }
 
   /** The first of these suspicions or false positives that overlaps one of the same observer. */

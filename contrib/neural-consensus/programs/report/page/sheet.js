@@ -5,6 +5,9 @@
 
 const FONT = { plain: "11px system-ui, sans-serif", title: "600 12px system-ui, sans-serif" };
 
+/** The ratio of pixels, or a lower one with which a canvas of this height stays within the 4,096 pixels of iOS. */
+const sharpest = (ratio, height) => Math.min(ratio, Math.max(4096 / height, 1));
+
 class Sheet {
   #places = [];
 
@@ -18,7 +21,8 @@ class Sheet {
   }
 
   /** Makes it white. Each of its pixels has `ratio` times as many of the canvas in each direction. */
-  clear(height, ratio) {
+  clear(height, wanted) {
+    const ratio = sharpest(wanted, height);
     [this.canvas.width, this.canvas.height] = [this.width * ratio, height * ratio];
     this.canvas.style.height = `${height}px`;
     this.pen.scale(ratio, ratio);

@@ -39,16 +39,18 @@ function tellVerdict(place, verdict, detector) {
 }
 
 /** A line for each incident of a row. Where a fault has no incident, it says why. */
-function tellIncidents(cell, { incidents = [], outcome }) {
-  for (const { diagnosis, known_after: known, why } of incidents) {
+function tellIncidents(cell, { incidents = [], outcome, why_not_scored: whyNotScored }) {
+  incidents.forEach(({ diagnosis, known_after: known, counted_from_s: from, why }, i) => {
     const line = cell.append("div").attr("class", "incident");
     const words = line.append("span");
     words.append("span").classed("error", isError(diagnosis)).text(diagnosis);
+    const reason = whyNotScored && i === 0 ? whyNotScored : why;
     if (diagnosis.startsWith("MISSED") || ["not scored", "false"].includes(outcome)) {
-      words.append("span").attr("class", "quiet").text(` ${why && `– ${why}`}`);
+      words.append("span").attr("class", "quiet").text(` ${reason && `– ${reason}`}`);
     }
-    line.append("span").attr("class", "quiet").text(known === "-" ? "" : `after ${known}`);
-  }
+    const since = from == null ? "" : `, from ${from.toFixed(1)} s on`;
+    line.append("span").attr("class", "quiet").text(known === "-" ? "" : `after ${known}${since}`);
+  });
 }
 
 /** What the table says of a stored row, and the thing that a click on it chooses. */
@@ -66,7 +68,7 @@ function rowOf(run, detector, row) {
     thing,
     number,
     at: `${row.start_s.toFixed(1)} s`,
-    length: thing.isEndless ? "the rest" : `${((row.end_s ?? thing.end / SECOND) - row.start_s).toFixed(1)} s`,
+    length: thing.isEndless ? "the rest" : `${(row.open_s || (row.end_s ?? thing.end / SECOND) - row.start_s).toFixed(1)} s`,
     outcome: isTrue ? "true" : row.outcome,
     overlaps: overlaps.length > 3 ? `${overlaps.length} faults` : overlaps.join(", ") || undefined,
   };
@@ -93,7 +95,14 @@ function tellFaults(place, run, course) {
       .each((thing, i, lines) => lines[i].addEventListener("click", () => course.choose(thing, momentIn(thing), true)));
   }
   const [hasCosts, limit] = [rows.some((row) => row.late_requests), run.summary.clients?.latency_limit_s];
+  const openings = (run.incidentLog ?? []).filter((event) => event.detector === detector && event.change === "opened");
+  const merged = new Set(openings.map(({ incident }) => incident)).size;
   const explanations = [
+    merged < openings.length &&
+      `An incident counts each time that it opens, and incidents.csv merges these ${openings.length} into ${merged}.`,
+    rows.some((row) => row.open_s) && "Without a fault, “For” is how long the incident was open.",
+    rows.some((row) => row.incidents?.some((each) => each.counted_from_s)) &&
+      "A diagnosis is timed from when its fault could show, such as the restart of its server.",
     run.injected.length === 0 && "No fault was injected.",
     rows.some((row) => row.suspected_after === "MISSED") && "A suspicion is MISSED if no observer had one in time.",
     hasCosts && `A request is late if it fails or waits over ${secondsInWords(limit)}.`,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 
-// A run over time, drawn row by row: what broke, what the detector said, who led, who was
-// suspected, and what clients noticed. Each row has its legend beside its title.
+// A run over time, drawn row by row: what broke, what the detector said, what clients noticed,
+// who led, and who was suspected. Each row has its legend beside its title.
 
 // A colour has one meaning, here and in the pictures: see python/neural_consensus/plot_style.py.
 const COLOUR = {
@@ -26,8 +26,6 @@ const CLASSES = [
   { name: "slow", colour: "#56b4e9" },
 ];
 
-/** So many congested links and processors get a row. */
-const MOST_QUEUES = 4;
 /** So many lanes of faults or incidents have room for labels. Further ones are thin. */
 const LABELLED_LANES = 9;
 const topOfLane = (lane) => 22 * Math.min(lane, LABELLED_LANES) + 3 * Math.max(lane - LABELLED_LANES, 0);
@@ -60,7 +58,7 @@ class Timeline {
     for (const row of this.rows) {
       row.entries = sheet.flow(row.title ?? "", row.legend ?? []);
       row.titleY = bottom + 17;
-      row.top = row.title ? row.titleY + 13 + 16 * (row.entries.at(-1)?.line ?? 0) : bottom + 2;
+      row.top = row.title ? row.titleY + (row.hasScale ? 17 : 13) + 16 * (row.entries.at(-1)?.line ?? 0) : bottom + 2;
       bottom = row.top + row.height;
     }
     sheet.clear(bottom + 6, ratio);
@@ -88,13 +86,13 @@ class Timeline {
       { ...axis, title },
       run.faults.length > 0 && this.#labelledRow("Faults", run.faults),
       incidents.length > 0 && this.#labelledRow(`Incidents of ${detector}`, incidents),
+      run.congestion.length > 0 && this.#congestionRow(),
+      run.operations.length > 0 && this.#latencyRow(),
       ...(run.verdicts[detector] ? this.#verdictRows(detector) : []),
       this.#roleRow(),
-      run.votes && { title: "Voting power that could still fail", height: 40, draw: this.#drawMargins },
+      run.votes && { title: "Voting power that could still fail", height: 40, hasScale: true, draw: this.#drawMargins },
       ...run.detectors.map((name, i) => this.#suspicionRow(name, i === 0)),
-      ...this.#congestionRows(),
-      run.operations.length > 0 && this.#latencyRow(),
-      run.commits.length > 0 && { title: "Writes committed per second", height: 34, draw: this.#drawCommits },
+      run.commits.length > 0 && { title: "Writes committed per second", height: 34, hasScale: true, draw: this.#drawCommits },
       axis,
     ].filter(Boolean);
   }
@@ -160,18 +158,15 @@ class Timeline {
     });
   }
 
-  #congestionRows() {
-    const { congestion } = this.run;
-    const queues = [...new Set(congestion.map(({ place }) => place))]
-      .map((place) => ({ place, spans: congestion.filter((span) => span.place === place) }));
-    const lengthOf = ({ spans }) => d3.sum(spans, ({ start, end }) => end - start);
-    return queues.sort((a, b) => lengthOf(b) - lengthOf(a)).slice(0, MOST_QUEUES).map(({ place, spans }, i) => {
-      const others = i === MOST_QUEUES - 1 ? queues.length - MOST_QUEUES : 0;
-      const trouble = place.startsWith("the path ") ? "Natural slowness" : "Congestion";
-      const title = `${trouble} of ${place}${others > 0 ? ` (congestion.csv has ${others} more)` : ""}`;
-      const draw = ({ top }) => spans.forEach((span) => this.sheet.bar(span, top, 7, COLOUR.data));
-      return { title, spans, height: 7, draw };
-    });
+  /** One row for all places. Its title names the one that was slow for longest. */
+  #congestionRow() {
+    const spans = this.run.congestion;
+    const lengthAt = (place) => d3.sum(spans, (span) => (span.place === place ? span.end - span.start : 0));
+    const [place, ...others] = [...new Set(spans.map((span) => span.place))]
+      .map((each) => [each, lengthAt(each)]).sort(([, a], [, b]) => b - a).map(([each]) => each);
+    const title = slownessOf(place) + (others.length > 0 ? `, and of ${counted(others.length, "other place")}` : "");
+    const draw = ({ top }) => spans.forEach((span) => this.sheet.bar(span, top, 7, COLOUR.data, span));
+    return { title, spans, height: 7, draw };
   }
 
   #verdictRows(detector) {
@@ -187,9 +182,10 @@ class Timeline {
       title: `Anomaly score of server ${server}`,
       legend: [["—", COLOUR.error, `threshold ${+threshold.toPrecision(2)}`]],
       height: 40,
+      hasScale: true,
       draw: (row) => this.#drawAnomalies(row, inView, now, threshold),
     };
-    return [{ title, legend, height: 50, draw: (row) => this.#drawClasses(row, inView, now) }, ofAnomalies];
+    return [{ title, legend, height: 50, hasScale: true, draw: (row) => this.#drawClasses(row, inView, now) }, ofAnomalies];
   }
 
   /** An area or a line whose value lasts from one verdict to the next. */

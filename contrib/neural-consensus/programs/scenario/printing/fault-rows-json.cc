@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "fault-rows-json.h"
 
+#include "model/detector/diagnosis/cluster-view.h"
 #include "model/environment/host/nanos.h"
 #include "programs/files/short-words.h"
 
@@ -13,13 +14,14 @@
  * table, and one for each other `detector` that diagnoses. An entry has the sentences `verdicts`
  * and `remarks`, and the `rows` of its table. A row lacks the keys that do not apply to its run:
  * - `number`, `fault`, `start_s`: the fault's row in `faults.csv`, its name and its start; `number`
- *   is null for an incident without an injected fault, which also has `end_s`
+ *   is null for an incident without an injected fault, which also has `end_s`, and `open_s`
+ *   for the time that it was open
  * - `faults`: for such an incident, the numbers of the partitions that the network made and that it
  *   concerns
  * - `suspected_after`, `new_leader_after`: as printed
  * - `incidents`: for each printed line, its `diagnosis`, its `known_after`, and `why` it is missing
- *   or not right
- * - `outcome`: as in `incidents.csv`, or `false`, or `not scored`
+ *   or not right; `counted_from_s` if the fault could show only later than it began
+ * - `outcome`: as in `incidents.csv`, or `false`, or `not scored` with `why_not_scored`
  * - `late_requests`, `longest_wait`: what the fault cost the clients
  */
 
@@ -45,10 +47,15 @@ AddDiagnosis(const FaultRow& row, const std::map<std::size_t, std::string>& outc
     {
         const auto outcome = outcomes.find(*row.place);
         cells["outcome"] = outcome != outcomes.end() ? outcome->second : "not scored";
+        if (outcome == outcomes.end())
+        {
+            cells["why_not_scored"] = row.whyNotScored;
+        }
     }
     else
     {
         cells["end_s"] = InSeconds(row.incidents.front().span.end);
+        cells["open_s"] = InSeconds(row.incidents.front().open);
         cells["outcome"] = row.incidents.front().outcome;
         for (const std::size_t place : row.incidents.front().concerns)
         {
@@ -59,6 +66,11 @@ AddDiagnosis(const FaultRow& row, const std::map<std::size_t, std::string>& outc
     {
         cells["incidents"].push_back(
             {{"diagnosis", each.diagnosis}, {"known_after", KnownAfter(each)}, {"why", each.why}});
+        if (row.place && each.delay &&
+            each.known - *each.delay > row.start + neural::DIAGNOSIS_STEP)
+        {
+            cells["incidents"].back()["counted_from_s"] = InSeconds(each.known - *each.delay);
+        }
     }
 }
 

@@ -112,9 +112,10 @@ RowsOfFaults(const std::vector<FaultOutcome>& faults, const FaultColumns& column
     for (const FaultOutcome& outcome : faults)
     {
         std::vector<IncidentCells>& incidents = cells.ofFault[outcome.place];
+        const IncidentCells unscored = CellsWithoutIncident(outcome, columns.end);
         if (incidents.empty())
         {
-            incidents.push_back(CellsWithoutIncident(outcome, columns.end));
+            incidents.push_back(unscored);
         }
         rows.push_back(
             {outcome.fault.span.start,
@@ -122,7 +123,8 @@ RowsOfFaults(const std::vector<FaultOutcome>& faults, const FaultColumns& column
              WordsOfFault(faults::FaultKindName(outcome.fault.kind), outcome.fault.target),
              SuspectedAfter(outcome, columns.detector),
              NewLeaderAfter(outcome, columns.outages),
-             incidents});
+             incidents,
+             unscored.why});
     }
     for (IncidentCells& each : cells.withoutFault)
     {

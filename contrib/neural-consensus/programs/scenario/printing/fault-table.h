@@ -30,6 +30,8 @@ struct FaultRow
     std::string suspected;
     std::string newLeader;
     std::vector<IncidentCells> incidents; //!< at least one, which may say that none was expected
+    std::string
+        whyNotScored{}; //!< a sentence that holds if the diagnosis is not scored on the fault
 };
 
 /** @return the rows by their start. Errors of the detector are in capitals. */

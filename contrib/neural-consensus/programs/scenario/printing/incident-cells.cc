@@ -57,10 +57,12 @@ CellsOfGroup(const Spells& group)
     const JudgedSpell& first = *group.front();
     uint32_t times = 0;
     std::set<std::size_t> concerns;
+    faults::Nanos open{};
     for (const JudgedSpell* spell : group)
     {
         times += first.isBaseless || first.isCongested ? 1 : spell->addedTimes;
         concerns.insert(spell->concerns.begin(), spell->concerns.end());
+        open += spell->open.Length();
     }
     return {{first.incident.span.start, group.back()->incident.span.end},
             WordsOfSpell(first, std::max(times, 1U)) + RemarkOn(first),
@@ -68,7 +70,9 @@ CellsOfGroup(const Spells& group)
             ExplainTruth(first.truth),
             std::nullopt,
             OriginOfIncident(first.isBaseless, first.isCongested),
-            concerns};
+            concerns,
+            first.incident.known,
+            open};
 }
 
 IncidentCells
@@ -92,6 +96,7 @@ CellsOfOneFault(std::size_t place, const Spells& spells, const Misses& misses)
         if (const auto delay = first.delays.find(place); delay != first.delays.end())
         {
             rows.back().delay = delay->second;
+            rows.back().known = first.incident.known;
         }
         for (const JudgedSpell* spell : group)
         {

@@ -17,6 +17,8 @@ struct IncidentCells
     std::optional<faults::Nanos> delay{}; //!< from the fault until the first spell was known
     const char* origin{"not injected"};   //!< for the column of faults, if no fault has the row
     std::set<std::size_t> concerns{};     //!< the places of its faults in the log
+    faults::Nanos known{};                //!< when the first spell was
+    faults::Nanos open{};                 //!< for how long all spells were
 };
 
 /** The spells and misses of a diagnosis, in rows that say nothing twice. */
