@@ -18,7 +18,7 @@ dependencies:
   - libtorch=*=cpu*
   - nodejs>=26 # its npm fetches D3, for reports
   # The tools
-  - python=3.12
+  - python
   - lxml
   - matplotlib-base
   - networkx

@@ -38,12 +38,19 @@ install(TARGETS neural-consensus-study EXPORT neural-consensus-study-targets)
 if(TARGET neural-consensus-torch)
   set(plugins ${CMAKE_INSTALL_LIBDIR}/neural-consensus) # programs load it, and none links it
   set_target_properties(neural-consensus-torch PROPERTIES
-    INSTALL_RPATH "$ORIGIN/.." SOVERSION "${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR}")
+    INSTALL_RPATH "$ORIGIN;$ORIGIN/.." SOVERSION "${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR}")
   install(TARGETS neural-consensus-torch DESTINATION ${plugins})
 endif()
 if(TARGET neural-consensus-hdf5)
   install(TARGETS neural-consensus-hdf5 EXPORT neural-consensus-targets)
 endif()
+# To rewrite a search path at the installation, CMake pads it with empty entries, which mean the working directory.
+foreach(target IN LISTS nc_programs disk_program ITEMS heartbeat-detector neural-consensus neural-consensus-torch
+                                                      neural-consensus-hdf5)
+  if(TARGET ${target})
+    set_target_properties(${target} PROPERTIES BUILD_WITH_INSTALL_RPATH TRUE)
+  endif()
+endforeach()
 nc_install_shipped_files()
 # Debian's Python looks there below /usr; elsewhere the command finds the package by itself.
 install(DIRECTORY python/neural_consensus DESTINATION lib/python3/dist-packages PATTERN __pycache__ EXCLUDE)

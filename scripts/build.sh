@@ -32,7 +32,7 @@ mkdir -p build
 if [ ! -e /usr/share/nodejs/d3 ] && [ ! -e build/d3/usr ]; then
   ([[ -z ${CONDA_PREFIX:-} || ${CONDA_DEFAULT_ENV:-} = base ]] &&
     mkdir -p build/d3 && cd build/d3 && apt-get download -qq node-d3 && dpkg-deb -x ./*.deb .) >/dev/null 2>&1 ||
-    [ -e node_modules/d3 ] || echo "build.sh: no D3, so --report does not work until you run: npm install d3@5" >&2
+    [ -e node_modules/d3 ] || echo "build.sh: no D3, so --report does not work until you run: npm install d3@7" >&2
 fi
 cmake --preset "$preset" >build/configure.log 2>&1 || {
   cause=$(sed -n '/^CMake Error/,/^Call Stack\|^-- /{/^  /p}' build/configure.log | tr -s ' \n' ' ')

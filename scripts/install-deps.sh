@@ -19,7 +19,8 @@ declare -A parts=(
   [tests]="libgtest-dev python3-torch iputils-ping"
   [drawing]="graphviz fonts-liberation"
   [linters]="clang-format-22 clang-tidy-22 flake8 mypy"
-  [--dev]="clang-22 libclang-rt-22-dev doxygen libbenchmark-dev time chromium chromium-driver python3-selenium tshark"
+  [--dev]="clang-22 libclang-rt-22-dev doxygen libbenchmark-dev time chromium chromium-driver firefox-esr
+           python3-selenium tshark"
   # Debian starts a service for some of these (doc/real-systems/real-servers.md), which the project neither needs nor touches.
   [--real]="etcd-server openvswitch-common nats-server zookeeper default-jre-headless"
 )
@@ -47,6 +48,16 @@ if [[ -n ${CONDA_PREFIX:-} && ${CONDA_DEFAULT_ENV:-} != base ]]; then
   [ ${#lacking[@]} -eq 0 ] || say "the conda environment $CONDA_PREFIX lacks ${lacking[*]}, and nothing is" \
     "installed while it is active: deactivate it, or add the packages of environment.yml"
   exit 0
+fi
+# No package brings these, so nothing is installed in vain, and CMake remembers no compiler that is too old.
+is_at_least() { [ "$(printf '%s\n' "$2" "$1" | sort -V | head -n 1)" = "$2" ]; }
+if [[ " $* " == *" simulator "* ]]; then
+  read -r gcc clang < <(echo __GNUC__ __clang__ | ${CXX:-c++} -E -P -x c++ - 2>/dev/null | tail -n 1) || true
+  cmake=$(cmake --version 2>/dev/null | sed -n 's/^cmake version //p') || true
+  wanted=()
+  [ "$clang" = 1 ] || is_at_least "${gcc:-0}" 16 || wanted+=("GCC 16 in place of ${gcc:-none}")
+  is_at_least "${cmake:-0}" 4.4 || wanted+=("${wanted:+and }CMake 4.4 in place of ${cmake:-none}")
+  [ ${#wanted[@]} -eq 0 ] || { say "needs ${wanted[*]}: run scripts/install-toolchain.sh ~/toolchain"; exit 2; }
 fi
 command -v apt-get >/dev/null || { say "no apt-get here, so install what stands for: ${packages[*]}"; exit 0; }
 

@@ -6,8 +6,8 @@ import runpy
 import sys
 from pathlib import Path
 
-if sys.version_info < (3, 10):
-    sys.exit("progress.py: needs Python 3.10 or later as python3 (doc/how-to/install.md)")
+if sys.version_info < (3, 11):
+    sys.exit("progress.py: needs Python 3.11 or later as python3 (doc/how-to/install.md)")
 
 sys.path[0] = str(Path(__file__).resolve().parents[1] / "python")
 runpy.run_module("neural_consensus.progress", run_name="__main__")

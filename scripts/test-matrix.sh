@@ -26,9 +26,8 @@ Usage: scripts/test-matrix.sh NAME...
                 this system's packages and LibTorch: the README's C++ lines, ./ns3 install, the tools,
                 error models and ./test.py work, and the scenario writes the same bytes. The variable
                 NS3_OPTIONS may have further options for ./ns3 configure.
-  oldest        with the oldest CMake, Python and Python libraries that doc/design/builds.md names, it
-                builds, lstm and a program with LibTorch run, and the tests of the tools pass
-  newest        the same with the latest ones of conda-forge, and with its LibTorch
+  newest        with the latest CMake, Python, Python libraries and LibTorch of conda-forge, it builds,
+                lstm and a program with LibTorch run, and the tests of the tools pass
 
 All but tree-configure and tree-source need micromamba, and those that install a Debian need root and
 debootstrap. All but tree-configure take up to an hour at their first call. Systems, source trees and
@@ -254,7 +253,7 @@ for name in "$@"; do
       [ -f "${NS3_SOURCE:-}/ns3" ] && [[ $NS3_SOURCE == /* ]] ||
         { echo "test-matrix.sh: expected the absolute path of an ns-3 source tree in NS3_SOURCE" >&2; exit 2; }
       ;;
-    oldest | newest)
+    newest)
       command -v micromamba >/dev/null || fail "$name needs micromamba"
       mkdir -p "$cache"
       ;;
@@ -269,10 +268,6 @@ for name in "$@"; do
 done
 for name in "$@"; do
   case "$name" in
-    oldest)
-      with_packages oldest cmake=4.4 python=3.10 pandas=1.3.5 matplotlib-base=3.5.1 numpy=1.21 scipy=1.8 \
-        pyyaml=5.4 networkx=2.4 lxml=4.8
-      ;;
     newest)
       with_packages newest cmake python pandas matplotlib-base scipy pyyaml networkx lxml 'libtorch=*=cpu*'
       ;;

@@ -26,9 +26,9 @@ jobs:
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: scripts/install-toolchain.sh /opt/toolchain && echo /opt/toolchain/bin >>"$GITHUB_PATH"
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: /tmp/ccache
           key: ccache-${{ github.sha }}
@@ -50,9 +50,9 @@ jobs:
       - run: apt-get update && apt-get install -y --no-install-recommends git ca-certificates bzip2 debootstrap
       - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: scripts/install-toolchain.sh /opt/toolchain && echo /opt/toolchain/bin >>"$GITHUB_PATH"
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: /tmp/cache/neural-consensus/ccache
           key: tree-${{ github.sha }}

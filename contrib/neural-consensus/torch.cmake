@@ -38,10 +38,16 @@ function(nc_add_torch_library module)
   add_library(neural-consensus-torch SHARED ${nc_torch_sources})
   target_include_directories(neural-consensus-torch PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
   target_link_libraries(neural-consensus-torch PRIVATE ${module} ${ARGN} neural-consensus::libtorch)
-  # conda-forge's LibTorch needs the newer C++ library beside it, so all programs that use the module have to
-  # load that one: ours, those of an ns-3 tree, and those that use an installation.
+  # If the C++ library beside conda-forge's LibTorch is newer than the compiler's, all programs that use the
+  # module have to load that one: ours, those of an ns-3 tree, and those that use an installation.
   get_filename_component(folder "${TORCH_LIBRARY}" DIRECTORY)
-  if(EXISTS "${folder}/libstdc++.so.6" AND NOT folder IN_LIST CMAKE_CXX_IMPLICIT_LINK_DIRECTORIES)
+  find_file(own libstdc++.so.6 PATHS ${CMAKE_CXX_IMPLICIT_LINK_DIRECTORIES} NO_DEFAULT_PATH NO_CACHE)
+  set(beside "${folder}/libstdc++.so.6")
+  foreach(library IN ITEMS own beside)
+    get_filename_component(file "${${library}}" REALPATH)
+    string(REGEX MATCH "[0-9][0-9.]*$" ${library}_version "${file}")
+  endforeach()
+  if(EXISTS "${beside}" AND beside_version VERSION_GREATER own_version)
     set_property(TARGET ${module} APPEND PROPERTY INTERFACE_LINK_OPTIONS "LINKER:-rpath,${folder}")
   endif()
   if(NC_UNITY) # in one unit, since LibTorch's headers take most of the time

@@ -13,7 +13,6 @@ set(nc_apart
   model/faults/degradation-resource.cc
   model/faults/fault-draw.cc
   model/environment/net/netem-queue-disc.cc
-  model/detector/features/delay-alarm.cc
   model/consensus/server/raft-client-application.cc
   model/consensus/server/tendermint-storage.cc
   model/consensus/tendermint/tendermint-core.cc

@@ -8,7 +8,7 @@ import sys
 from pathlib import Path
 
 from neural_consensus import __version__
-from neural_consensus.importers.program import stop
+from neural_consensus.messages import stop
 
 # By group and name, the module of a tool, or nothing for a C++ program, and what it does.
 GROUPS = {

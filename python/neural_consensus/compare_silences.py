@@ -10,7 +10,7 @@ import numpy as np
 import pandas as pd
 
 from neural_consensus.importers.output import replacing_result, set_aside, spare
-from neural_consensus.importers.program import refusing, stop
+from neural_consensus.messages import refusing, stop
 from neural_consensus.programs import program
 from neural_consensus.recording import PAIR, RADIOS, pairs_of, read_recording
 from neural_consensus.silences.detectors import times_to_notice

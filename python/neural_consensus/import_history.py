@@ -4,7 +4,7 @@ import json
 
 from neural_consensus.importers.jepsen import read_history
 from neural_consensus.importers.output import converted
-from neural_consensus.importers.program import prepare_output, refusing
+from neural_consensus.messages import prepare_output, refusing
 from neural_consensus.importers.text import read_text
 from neural_consensus.usage.import_history import parser
 

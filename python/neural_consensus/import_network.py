@@ -12,7 +12,7 @@ from neural_consensus.importers.columns import known_names
 from neural_consensus.importers.graph import Graph
 from neural_consensus.importers.latency_tables import read_latencies
 from neural_consensus.importers.output import converted
-from neural_consensus.importers.program import Refusal, prepare_output, refusing
+from neural_consensus.messages import Refusal, prepare_output, refusing
 from neural_consensus.importers.records import rows_of_list
 from neural_consensus.importers.table import read_rows
 from neural_consensus.importers.text import read_log_or_text

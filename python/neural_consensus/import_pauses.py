@@ -5,7 +5,7 @@ from neural_consensus.importers.jstat import readings_of
 from neural_consensus.importers.jvm_log import read_pauses
 from neural_consensus.importers.jvm_timeline import Row, merged, rows_of
 from neural_consensus.importers.output import converted
-from neural_consensus.importers.program import Refusal, note, prepare_output, refusing
+from neural_consensus.messages import Refusal, note, prepare_output, refusing
 from neural_consensus.importers.text import read_text
 from neural_consensus.usage.import_pauses import parser
 

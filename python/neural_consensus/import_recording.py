@@ -36,7 +36,7 @@ from neural_consensus.importers.heartbeats import heartbeats
 from neural_consensus.importers.output import converted
 from neural_consensus.importers.ping import Log, is_ping
 from neural_consensus.importers.ping_heartbeats import PingRecording
-from neural_consensus.importers.program import Refusal, prepare_output, refusing
+from neural_consensus.messages import Refusal, prepare_output, refusing
 from neural_consensus.importers.text import read_log_or_lines
 from neural_consensus.usage.import_recording import parser
 

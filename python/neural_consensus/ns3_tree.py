@@ -8,7 +8,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from neural_consensus.importers.program import stop
+from neural_consensus.messages import stop
 
 MODULE = "neural-consensus"
 EXTERNAL = "ns-3-external-contrib"

@@ -9,7 +9,7 @@ matplotlib.use("Agg")
 import matplotlib.pyplot as plt  # noqa: E402  (after the backend is chosen)
 from matplotlib import font_manager  # noqa: E402
 
-from neural_consensus.importers import program  # noqa: E402
+from neural_consensus import messages  # noqa: E402
 
 # Okabe & Ito (2008), and a grey.
 COLOURS = ["#000000", "#e69f00", "#56b4e9", "#009e73", "#0072b2", "#d55e00", "#cc79a7", "#999999"]
@@ -52,13 +52,12 @@ def drawable(text: str) -> str:
         return os.path.exists(path) and font_manager.get_font(path).get_char_index(ord(letter)) != 0
 
     usual = font_manager.findfont("DejaVu Sans")
-    can_fall_back = matplotlib.__version_info__ >= (3, 6)
-    others = [font for font in font_manager.fontManager.ttflist if can_fall_back and "Last Resort" not in font.name]
+    others = [font for font in font_manager.fontManager.ttflist if "Last Resort" not in font.name]
     for letter in sorted({letter for letter in text if not letter.isascii() and not has(usual, letter)}):
         if families := sorted(font.name for font in others if has(font.fname, letter)):
             plt.rcParams["font.family"] = list(dict.fromkeys([*plt.rcParams["font.family"], families[0]]))
         else:
-            program.note("no installed font has the letter {}, so pictures show its code", letter)
+            messages.note("no installed font has the letter {}, so pictures show its code", letter)
             text = text.replace(letter, f"\\u{ord(letter):04x}")
     return text
 

@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 
 from neural_consensus import ns3_tree
-from neural_consensus.importers.program import note, stop
+from neural_consensus.messages import note, stop
 
 # For consensus-scenario and election-trials in bulk: without the IP stack wherever that applies.
 IN_BULK = ("--quiet", "--stack=auto")

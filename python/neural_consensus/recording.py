@@ -16,7 +16,7 @@ import pandas as pd
 from neural_consensus.importers.heartbeats import heartbeats
 from neural_consensus.importers.ping import Log, is_ping
 from neural_consensus.importers.ping_heartbeats import PingRecording
-from neural_consensus.importers.program import Refusal, note
+from neural_consensus.messages import Refusal, note
 from neural_consensus.importers.servers import Servers
 from neural_consensus.importers.text import decoded, read_log_or_lines, unpacking
 from neural_consensus.programs import program

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from neural_consensus.importers.options import Options
 from neural_consensus.importers.output import set_aside
-from neural_consensus.importers.program import TOO_DEEP, stop
+from neural_consensus.messages import TOO_DEEP, stop
 
 if __name__ == "__main__":
     parser = Options("Draws a run of consensus-scenario, server by server, as DIR/timeline.png.")

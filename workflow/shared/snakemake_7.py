@@ -18,7 +18,7 @@ from snakemake import scheduler
 from snakemake.exceptions import WorkflowError
 
 from neural_consensus import slurm
-from neural_consensus.importers.program import note, stop
+from neural_consensus.messages import note, stop
 from neural_consensus.sweep.resources import clusters_in
 
 try:

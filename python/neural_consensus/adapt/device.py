@@ -7,7 +7,7 @@ import subprocess
 from pathlib import Path
 from typing import NamedTuple
 
-from neural_consensus.importers.program import stop
+from neural_consensus.messages import stop
 from neural_consensus.programs import program
 from neural_consensus.slurm import in_one_line
 from neural_consensus.sweep.resources import resources_in, sbatch_options

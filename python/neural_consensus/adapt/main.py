@@ -7,7 +7,7 @@ from neural_consensus.adapt import files, options, report
 from neural_consensus.adapt.adaptation import Outcome, adapt
 from neural_consensus.adapt.parts import Part
 from neural_consensus.importers.output import output
-from neural_consensus.importers.program import naming
+from neural_consensus.messages import naming
 
 
 def main() -> None:

@@ -23,7 +23,7 @@ from neural_consensus.adapt.recorded import RecordedForecast, read_recordings
 from neural_consensus.adapt.workshop import BY_FORECAST, CHOICE, STRETCH_OPTIONS, Workshop
 from neural_consensus.compare import options as of_compare
 from neural_consensus.compare.comparison import Case, Comparison
-from neural_consensus.importers.program import Refusal, note, stop
+from neural_consensus.messages import Refusal, note, stop
 from neural_consensus.model_file import MAGIC
 from neural_consensus.programs import shipped, shipped_with
 from neural_consensus.recording import RADIOS, read_recording

@@ -13,7 +13,7 @@ from neural_consensus import model_inputs
 from neural_consensus.adapt.device import Device
 from neural_consensus.adapt.python_file import PythonModel, weights_of
 from neural_consensus.adapt.recipes import Recipe
-from neural_consensus.importers.program import stop
+from neural_consensus.messages import stop
 from neural_consensus.sweep import used_files
 
 HOST = Path(model_inputs.__file__).with_name("model_host.py")

@@ -17,7 +17,7 @@ from neural_consensus.adapt.parts import Forecast, Models
 from neural_consensus.adapt.workshop import CHOICE, TRAINING, Stage
 from neural_consensus.compare.scoring.forecasts import replayed
 from neural_consensus.compare.scoring.score import Score
-from neural_consensus.importers.program import refusing
+from neural_consensus.messages import refusing
 from neural_consensus.progress import say
 from neural_consensus.recording import PAIR, read_recording
 

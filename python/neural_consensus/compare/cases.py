@@ -9,7 +9,7 @@ from pathlib import Path
 import yaml  # type: ignore
 
 from neural_consensus.compare.comparison import Case
-from neural_consensus.importers.program import stop
+from neural_consensus.messages import stop
 from neural_consensus.importers.text import read_settings
 from neural_consensus.programs import shipped
 from neural_consensus.recording import RADIOS

@@ -12,7 +12,7 @@ from pathlib import Path
 from neural_consensus.compare.comparison import WITH_FEATURES
 from neural_consensus.compare.scoring.score import ORACLE, label_of
 from neural_consensus.compare.settings import combinations_of, keys_of, lists_in, with_keys
-from neural_consensus.importers.program import stop
+from neural_consensus.messages import stop
 from neural_consensus.programs import program
 
 BUILT_IN = WITH_FEATURES

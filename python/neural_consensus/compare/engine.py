@@ -17,7 +17,7 @@ from neural_consensus.compare.frontier import Point, points_of
 from neural_consensus.compare.runs import Run, Sample, samples_of
 from neural_consensus.compare.scoring.score import CLUSTER, ORACLE, Score, label_of, summary_of
 from neural_consensus.compare.settings import NO_CLASSIFIER, SettingList, untuned_timeout, without_classifier
-from neural_consensus.importers.program import stop
+from neural_consensus.messages import stop
 from neural_consensus.sweep.outlook import Outlook, simulated_s
 from neural_consensus.sweep.plan import digest_of
 from neural_consensus.sweep.runner import Job, Runner

@@ -5,7 +5,7 @@ import sys
 
 from neural_consensus.compare import options, recorded_options
 from neural_consensus.importers.output import output
-from neural_consensus.importers.program import naming, stop
+from neural_consensus.messages import naming, stop
 from neural_consensus.sweep.runner import Runner, has_other_results
 from neural_consensus.usage.compare import parser
 

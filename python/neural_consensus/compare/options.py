@@ -14,7 +14,7 @@ from neural_consensus.compare.runs import observing
 from neural_consensus.compare.scoring.score import label_of
 from neural_consensus.compare.settings import SettingList, combinations_of, keys_of, lists_in, with_keys
 from neural_consensus.importers.options import Options
-from neural_consensus.importers.program import note, stop
+from neural_consensus.messages import note, stop
 from neural_consensus.programs import program, shipped_with, tree_in_use
 from neural_consensus.progress import say
 from neural_consensus.sweep import job_options, plan

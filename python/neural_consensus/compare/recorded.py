@@ -15,7 +15,7 @@ from neural_consensus.compare.figures import Figure, Figures
 from neural_consensus.compare.scoring import replay
 from neural_consensus.compare.scoring.replay import Recording
 from neural_consensus.compare.scoring.score import CLUSTER, PAIR, Score
-from neural_consensus.importers.program import Refusal, refusing, stop
+from neural_consensus.messages import Refusal, refusing, stop
 from neural_consensus.progress import say
 from neural_consensus.recording import read_recording
 

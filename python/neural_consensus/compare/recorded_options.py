@@ -10,7 +10,7 @@ from neural_consensus.compare.comparison import DEFAULT_TARGET, STRETCHES, TARGE
 from neural_consensus.compare.options import questions_of
 from neural_consensus.compare.scoring.score import label_of
 from neural_consensus.compare.settings import SettingList, keys_of, lists_in, with_keys
-from neural_consensus.importers.program import stop
+from neural_consensus.messages import stop
 from neural_consensus.usage.compare import parser
 
 OF_SIMULATIONS = ("topology", "cases", "duration", "fault", "fault-file", "random-faults", "fault-gap",

@@ -6,7 +6,7 @@ from argparse import Namespace
 from collections.abc import Iterator
 
 from .graph import Graph, Link, Place
-from .program import Refusal
+from ..messages import Refusal
 from .table import SKIPPED, Row
 
 BIT = re.compile(r"[01](\.0*)?([eE][+-]?0+)?")  # also as NumPy writes it

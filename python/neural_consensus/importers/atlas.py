@@ -6,7 +6,7 @@ from decimal import Decimal
 from typing import Any
 
 from .names import Spellings
-from .program import Refusal
+from ..messages import Refusal
 from .records import parsed
 from .trace import Sample, Trace
 from .values import MS_PER, unit_of_epoch

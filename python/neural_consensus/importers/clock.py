@@ -4,7 +4,7 @@ import re
 from decimal import Decimal
 
 from .dates import Dates
-from .program import Refusal
+from ..messages import Refusal
 from .values import UNITS, Numbers, unit_of_epoch
 
 WITH_UNIT = re.compile(r"(.*\d[.]?)\s*([^\W\d_]+)")

@@ -4,7 +4,7 @@ import re
 from argparse import Namespace
 from collections.abc import Iterable
 
-from .program import Refusal, note
+from ..messages import Refusal, note
 from .table import Row
 from .values import UNITS, is_no_latency, kind_in, rate_unit_in, unit_in, words_of
 

@@ -5,7 +5,7 @@ import re
 from collections.abc import Collection
 
 from .dates import is_date
-from .program import Refusal
+from ..messages import Refusal
 from .records import Row
 from .values import LIKE_A_LATENCY, RATE, UNITS, is_missing, words_of
 

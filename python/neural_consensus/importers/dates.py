@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from dateutil import parser  # type: ignore[import]
 
-from .program import Refusal
+from ..messages import Refusal
 from .time_zones import distance
 
 ORDERS = ("dmy", "mdy", "ymd")

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from .program import Refusal
+from ..messages import Refusal
 
 TOKEN = re.compile(r"""[\s,]+ | ;[^\n]*
     | (?P<string> "(?:[^"\\]|\\.)*" )

@@ -7,7 +7,7 @@ from decimal import Decimal
 from typing import TextIO
 
 from .names import unique_names
-from .program import Refusal, note
+from ..messages import Refusal, note
 from .values import KM_PER_MS, plain
 
 EARTH_RADIUS_KM = 6371

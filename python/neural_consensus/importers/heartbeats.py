@@ -12,7 +12,7 @@ from .clock import Clock
 from .columns import DELAY, chosen_unit, column_of, listed
 from .commented_header import is_value
 from .dates import Dates
-from .program import Refusal, at_line, note
+from ..messages import Refusal, at_line, note
 from .round_trips import (HEAD, Arrivals, RoundTrips, by_host, check_spans, columns_of_pings,
                           may_be_latency, may_be_time, without_counts)
 from .servers import Servers

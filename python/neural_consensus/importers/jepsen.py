@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from .edn import read_forms
-from .program import Refusal
+from ..messages import Refusal
 
 LOGGED = re.compile(r"(?:^|\s)(?P<process>\d+)\s+(?P<type>:invoke|:ok|:fail|:info)\s+(?P<f>:\S+)(?P<rest>.*)")
 READS = (":read", ":get", ":r")

@@ -5,7 +5,7 @@ import re
 
 from .jvm_pause import NUMBER, number
 from .jvm_timeline import Row
-from .program import Refusal
+from ..messages import Refusal
 
 
 def readings_of(text: str) -> list[Row]:

@@ -10,7 +10,7 @@ from .jvm_java_9 import Java9
 from .jvm_pause import Line, Pause
 from .jvm_rotation import SHENANDOAH_8, oldest_first
 from .jvm_stops import read_stop
-from .program import Refusal, note, refusing
+from ..messages import Refusal, note, refusing
 from .text import read_rotated
 
 EXPECTED = "a log of -Xlog:gc* (Java 9 on) or of -XX:+PrintGCDetails -XX:+PrintGCTimeStamps (Java 8)"

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from .jvm_pause import Pause, Time, time_in
-from .program import note, refusing
+from ..messages import note, refusing
 from .text import read_rotated, unpacking
 
 SHENANDOAH_8 = re.compile(r"\[Pause (?:Init|Final|Full|Degenerated)\b")

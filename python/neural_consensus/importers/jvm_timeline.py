@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from .jvm_pause import Pause, Time
 from .jvm_rotation import OVERLAP
-from .program import note
+from ..messages import note
 
 STEP = 1  # second before a pause that follows at an unknown time
 

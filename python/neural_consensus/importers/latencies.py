@@ -7,7 +7,7 @@ from typing import TextIO
 
 from .graph import Graph, Link, Place
 from .names import unique_names
-from .program import Refusal, note
+from ..messages import Refusal, note
 from .trace import Sample, Trace
 from .values import plain
 

@@ -12,7 +12,7 @@ from .losses import counts_packets
 from .matrix import read_matrix
 from .names import source_in
 from .pair_list import PairList
-from .program import Refusal, note
+from ..messages import Refusal, note
 from .statuses import is_failure, is_status, names_truth
 from .table import HEAD, Row
 from .times import refuse_times_in_header

@@ -5,7 +5,7 @@ from collections.abc import Hashable
 from decimal import Decimal
 from functools import lru_cache
 
-from .program import Refusal
+from ..messages import Refusal
 from .table import Row
 from .values import GROUPED, Numbers, is_missing, loss, loss_unit_in, plain, unit_of_epoch, words_of
 

@@ -8,7 +8,7 @@ from .columns import first_latency, listed, unit_and_kind
 from .latencies import Latencies, Pair
 from .losses import number_in
 from .names import Spellings
-from .program import Refusal, at_line
+from ..messages import Refusal, at_line
 from .table import Row
 from .values import LIKE_A_LATENCY, MS_PER, Numbers, is_no_latency, kind_in, latency
 

@@ -5,7 +5,7 @@ from collections import Counter
 from os.path import commonprefix
 
 from .names import MOST_PLACES, key_of
-from .program import Refusal
+from ..messages import Refusal
 
 
 def refuse_misspelt(counts: Counter[str]) -> None:

@@ -9,7 +9,7 @@ from decimal import Decimal
 
 from .dates import Dates
 from .names import Spellings, source_in
-from .program import Refusal, at_line, note
+from ..messages import Refusal, at_line, note
 from .records import parsed
 from .table import read_rows
 from .trace import Sample, Trace

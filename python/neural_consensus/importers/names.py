@@ -5,7 +5,7 @@ import unicodedata
 from argparse import Namespace
 
 from .cells import as_text
-from .program import note
+from ..messages import note
 
 LONGEST = 60  # bytes, of the 64 that a topology file allows
 MOST_PLACES = 1000  # of a topology file

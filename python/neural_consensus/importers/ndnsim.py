@@ -5,7 +5,7 @@ from argparse import Namespace
 from decimal import Decimal
 
 from .graph import Graph, Link, Place, in_both_directions
-from .program import Refusal, at_line, note
+from ..messages import Refusal, at_line, note
 from .values import Numbers, latency, rate
 
 

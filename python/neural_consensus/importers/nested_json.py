@@ -8,7 +8,7 @@ from typing import Any
 from .graph import Graph
 from .latencies import Latencies
 from .latency_tables import read_latencies
-from .program import Refusal, note
+from ..messages import Refusal, note
 from .records import DECODER
 from .trace import Trace
 from .values import kind_in, unit_in, words_of

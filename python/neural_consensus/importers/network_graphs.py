@@ -12,7 +12,7 @@ from xml.etree.ElementTree import ParseError
 from .columns import LOSS, RATE, column_of, listed, without_traffic
 from .graph import Graph, Link, Place, in_both_directions
 from .losses import refuse_count
-from .program import Refusal, note
+from ..messages import Refusal, note
 from .records import parsed
 from .values import Numbers, kind_in, latency, loss, position, rate, rate_unit_in, unit_in
 

@@ -7,7 +7,7 @@ from typing import IO, Any, NoReturn
 
 from .. import __version__
 from .output import output
-from .program import note, stop
+from ..messages import note, stop
 
 LATENCY_UNITS = ("ns", "us", "ms", "s")
 TIME_UNITS = (*LATENCY_UNITS, "min", "h", "d")

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import TextIO
 
-from .program import holding_notes, note, stop
+from ..messages import holding_notes, note, stop
 
 # By the suffix of a picture, how plot_style.save() signs it.
 SIGNATURES = {".png": b"Software\0neural-consensus", ".pdf": b"/Creator (neural-consensus)",

@@ -10,7 +10,7 @@ from decimal import Decimal
 from .columns import unit_and_kind
 from .latencies import Latencies, Pair
 from .names import MOST_PLACES
-from .program import Refusal, at_line, note
+from ..messages import Refusal, at_line, note
 from .values import Numbers, is_missing, latency
 
 MOST_LINKS = 50_000  # of a topology file

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import BinaryIO
 
-from .program import Refusal, note
+from ..messages import Refusal, note
 
 MAGIC = b"\x1f\x8b\x08"  # how each part begins
 BLOCK = 1 << 14  # bytes that are unpacked at a time

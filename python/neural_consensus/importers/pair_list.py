@@ -12,7 +12,7 @@ from .latencies import Latencies, Pair, link_between
 from .losses import ALL, NONE, Losses, cell_in
 from .misspellings import refuse_misspelt
 from .names import Spellings
-from .program import Refusal, at_line, note
+from ..messages import Refusal, at_line, note
 from .statuses import Statuses
 from .table import Row
 from .times import Times, refuse_days

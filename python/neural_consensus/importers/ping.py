@@ -17,7 +17,7 @@ from .ping_fping import is_fping, read_fping
 from .ping_run import ANSWER, Run
 from .ping_unix import is_unix, read_unix
 from .ping_windows import is_windows, read_windows
-from .program import Refusal, note
+from ..messages import Refusal, note
 from .spool import Spool
 from .trace import Sample, write_trace
 from .values import median_of

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from .dates import Dates
 from .ping_run import Run, split_stamp
-from .program import Refusal, at_line
+from ..messages import Refusal, at_line
 from .spool import Spool
 from .values import median_of
 

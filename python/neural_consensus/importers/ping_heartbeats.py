@@ -8,7 +8,7 @@ from .. import measure_network
 from .names import Spellings
 from .ping import Log, Pings, interval_of, read_runs, sendings
 from .ping_run import ANSWER, Run
-from .program import Refusal, note
+from ..messages import Refusal, note
 from .spool import Spool
 
 COLUMNS = ("sent", "arrived", "latency", "seq", "unit", "time_unit", "lost", "loss", "loss_unit")

@@ -4,7 +4,7 @@
 import re
 
 from .ping_run import Run
-from .program import Refusal
+from ..messages import Refusal
 
 # The first line of a run. Older versions of V4Ping differ from Linux by a second blank.
 BEGIN = re.compile(r"bytes including ICMP and IPv|PING  [\d.]+ 56\(84\) bytes")

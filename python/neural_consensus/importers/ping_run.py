@@ -9,7 +9,7 @@ from itertools import count
 from typing import NamedTuple
 
 from .dates import CLOCK, Dates
-from .program import Refusal
+from ..messages import Refusal
 from .spool import Spool
 from .values import MS_PER, unit_of_epoch
 

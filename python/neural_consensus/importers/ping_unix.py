@@ -7,7 +7,7 @@ from functools import lru_cache
 from . import ping_ns3
 from .dates import Dates
 from .ping_run import LONGEST_LINE, Run, split_stamp
-from .program import Refusal, note
+from ..messages import Refusal, note
 from .spool import Spool
 
 BEGIN = re.compile(r"(?:^|\s)PING(?:6?\s+(?P<host>[^\s(]+).*|6\(.* --> (?P<host6>\S+))"

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable
 
 from .dates import Dates
 from .ping_run import LONGEST_LINE, Run, split_stamp
-from .program import Refusal, at_line, note
+from ..messages import Refusal, at_line, note
 from .spool import Spool
 
 ADDRESS = r"(?<![\w:.])(?:\d+(?:\.\d+){3}|(?:[\da-fA-F]*::|(?:[\da-fA-F]+:){7})[\da-fA-F:.]*\w(?:%\d+)?)"

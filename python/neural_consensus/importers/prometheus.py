@@ -10,7 +10,7 @@ from .graph import Graph
 from .latencies import Latencies
 from .names import source_in
 from .pair_list import PairList
-from .program import Refusal
+from ..messages import Refusal
 from .records import DECODER
 from .trace import Trace
 from .values import Numbers

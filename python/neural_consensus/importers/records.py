@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from .program import Refusal
+from ..messages import Refusal
 
 Row = tuple[int, list[str]]
 DECODER = json.JSONDecoder(parse_float=str, parse_int=str)  # keeps all digits

@@ -4,7 +4,7 @@ import re
 from argparse import Namespace
 
 from .graph import Graph, Link, Place
-from .program import Refusal, at_line
+from ..messages import Refusal, at_line
 from .values import Numbers, latency, position, rate
 
 

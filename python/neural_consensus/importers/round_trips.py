@@ -10,7 +10,7 @@ from typing import NamedTuple
 from .columns import (DELAY, FROM, HOST, HOST_NAME, LOSS, OF_LATENCY, SUMMARIES, TIME, check_latency,
                       chosen_unit, column_of, is_other_measure, names_latency, unit_of_host)
 from .losses import RECEIVED, SENT, Losses, cell_in, counts_packets, number_in
-from .program import Refusal, note
+from ..messages import Refusal, note
 from .table import Row
 from .times import Times, refuse_days
 from .values import (UNITS, Numbers, is_no_latency, kind_in, latency, unit_in, unit_of_epoch, words_of,

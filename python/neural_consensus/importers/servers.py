@@ -1,7 +1,7 @@
 """Numbers for servers that have names in a recording."""
 
 from .names import Spellings
-from .program import Refusal
+from ..messages import Refusal
 
 
 class Servers:

@@ -5,7 +5,7 @@ from argparse import Namespace
 from xml.etree import ElementTree
 
 from .graph import Graph, Link, Place, in_both_directions
-from .program import Refusal, at_line
+from ..messages import Refusal, at_line
 from .values import position, rate
 
 NODE = re.compile(r"(\S+)(?:\s*\(\s*(\S+)\s+(\S+)\s*\))?")

@@ -6,7 +6,7 @@ import weakref
 from collections.abc import Iterator
 from typing import Any
 
-from .program import Refusal
+from ..messages import Refusal
 
 BATCH = 1000  # rows
 

@@ -6,7 +6,7 @@ from functools import lru_cache
 
 from .columns import listed
 from .names import key_of
-from .program import Refusal, note
+from ..messages import Refusal, note
 from .values import is_missing, words_of
 
 # Parts of the name of such a column, and the letters of cells that say so.

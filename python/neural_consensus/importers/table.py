@@ -7,7 +7,7 @@ from itertools import chain, islice
 
 from .cells import without_mark
 from .commented_header import header_among, titles_among
-from .program import Refusal
+from ..messages import Refusal
 from .records import Row, rows_of_lines
 
 SEPARATORS = "\t;,|"

@@ -13,7 +13,7 @@ from typing import Any, BinaryIO
 
 from .packed import MAGIC, check_growth, peeled, texts_of
 from .ping import Log
-from .program import NotUtf8, Refusal, refusing
+from ..messages import NotUtf8, Refusal, refusing
 
 PACKED = {
     b"PK\x03\x04": "a spreadsheet or zip archive, expected text: save the sheet as CSV",

@@ -5,7 +5,7 @@ from datetime import datetime
 from functools import lru_cache
 from zoneinfo import ZoneInfo, available_timezones
 
-from .program import Refusal
+from ..messages import Refusal
 
 
 @lru_cache

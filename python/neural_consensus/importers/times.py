@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from .columns import chosen_unit
 from .dates import Dates, is_date
-from .program import Refusal
+from ..messages import Refusal
 from .table import Row
 from .values import TIME_UNITS, YEAR, Numbers, moment_of, plain, seconds_of, unit_in, unit_of_epoch
 

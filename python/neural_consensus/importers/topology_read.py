@@ -6,7 +6,7 @@ from itertools import islice
 
 from .graph import Graph, Link, Place
 from .names import Spellings
-from .program import Refusal, at_line
+from ..messages import Refusal, at_line
 from .values import Numbers, latency
 
 MAP = re.compile(r"-?\d+\s+@\S+\s.*=[^\s=]+\s+r\d+\s*")

@@ -11,7 +11,7 @@ from operator import itemgetter
 from typing import TextIO
 
 from .names import MOST_PLACES, too_many, unique_names
-from .program import Refusal, note
+from ..messages import Refusal, note
 from .spool import Spool
 from .values import YEAR, median_of, plain
 

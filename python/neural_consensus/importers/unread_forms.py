@@ -3,7 +3,7 @@
 
 import re
 
-from .program import Refusal
+from ..messages import Refusal
 
 FORMS = {
     # The numbers of nodes, switches and links; the switches; the first link.

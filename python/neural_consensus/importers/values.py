@@ -10,7 +10,7 @@ from itertools import accumulate
 from typing import TypeVar
 
 from .dates import Dates
-from .program import Refusal, note
+from ..messages import Refusal, note
 
 # Signals travel at two thirds of the speed of light in optical fibre: glass has a refractive index of 1.5.
 KM_PER_MS = Decimal("299.792458") * 2 / 3

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable
 
-from .program import Refusal
+from ..messages import Refusal
 from .table import Row
 from .values import LIKE_A_LATENCY
 

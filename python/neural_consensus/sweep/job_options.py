@@ -6,7 +6,7 @@ import shutil
 from collections.abc import Iterator, Sequence
 
 from neural_consensus.importers.options import Options
-from neural_consensus.importers.program import stop
+from neural_consensus.messages import stop
 from neural_consensus.sweep.resources import MEM_MB, resources_in
 
 JOBS_ON_SLURM = 100  # at a time, by default

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from neural_consensus.importers.program import naming, stop
+from neural_consensus.messages import naming, stop
 from neural_consensus.importers.text import read_settings
 from neural_consensus.programs import program, shipped, shipped_with
 from neural_consensus.sweep import histories, job_options, plan

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 import yaml  # type: ignore
 
-from neural_consensus.importers.program import TOO_DEEP
+from neural_consensus.messages import TOO_DEEP
 from neural_consensus.progress import say
 from neural_consensus.sweep.figures import FIGURES
 from neural_consensus.sweep.inputs import options_behind

@@ -7,7 +7,7 @@ import re
 import shlex
 from collections.abc import Mapping, Sequence
 
-from neural_consensus.importers.program import note
+from neural_consensus.messages import note
 
 MEM_MB = 1000  # of a job, by default
 OPTIONS = {"runtime": "--time", "mem_mb": "--mem", "mem_mb_per_cpu": "--mem-per-cpu",

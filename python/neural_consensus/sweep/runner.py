@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import NamedTuple, NoReturn
 
 from neural_consensus import model_inputs
-from neural_consensus.importers.program import note, stop
+from neural_consensus.messages import note, stop
 from neural_consensus.programs import shipped_with
 from neural_consensus.sweep import local_jobs, plan, slurm_jobs, used_files
 from neural_consensus.sweep.job_array import JobArray

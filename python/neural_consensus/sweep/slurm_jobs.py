@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import IO, NoReturn
 
 from neural_consensus import slurm
-from neural_consensus.importers.program import note, stop
+from neural_consensus.messages import note, stop
 from neural_consensus.progress import say, show
 from neural_consensus.sweep.interruption import Interruption
 from neural_consensus.sweep.job_array import JobArray, Runs, number_of

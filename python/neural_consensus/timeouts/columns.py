@@ -5,7 +5,7 @@ from collections.abc import Iterable
 
 import numpy as np
 
-from neural_consensus.importers.program import Refusal, at_line
+from neural_consensus.messages import Refusal, at_line
 from neural_consensus.importers.table import read_rows
 from neural_consensus.importers.values import Numbers
 

@@ -9,7 +9,7 @@ import numpy as np
 import pandas as pd
 
 from neural_consensus.importers.packed import comment_in
-from neural_consensus.importers.program import Refusal, note, refusing
+from neural_consensus.messages import Refusal, note, refusing
 from neural_consensus.importers.text import read_log_or_lines, read_text
 from neural_consensus.timeouts.columns import columns_of
 from neural_consensus.timeouts.measurement import Measurement

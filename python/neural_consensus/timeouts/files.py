@@ -11,7 +11,7 @@ import numpy as np
 from neural_consensus.importers.jvm_rotation import logs_among
 from neural_consensus.importers.packed import names_in
 from neural_consensus.importers.ping import is_ping
-from neural_consensus.importers.program import Refusal, holding_notes, note, refusing
+from neural_consensus.messages import Refusal, holding_notes, note, refusing
 from neural_consensus.importers.table import LONG_JSON
 from neural_consensus.importers.text import preview_of, unpacking
 from neural_consensus.recording import pieces_of

@@ -8,7 +8,7 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from neural_consensus.importers.program import Refusal
+from neural_consensus.messages import Refusal
 from neural_consensus.importers.servers import Servers
 from neural_consensus.importers.trace import Trace
 from neural_consensus.recording import halved, pairs_of

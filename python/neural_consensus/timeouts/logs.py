@@ -8,7 +8,7 @@ import numpy as np
 from neural_consensus.importers.jvm_log import name_longest, read_pauses
 from neural_consensus.importers.jvm_rotation import seconds_around
 from neural_consensus.importers.jvm_timeline import rows_of
-from neural_consensus.importers.program import note
+from neural_consensus.messages import note
 from neural_consensus.importers.text import read_text
 from neural_consensus.timeouts.columns import columns_of
 from neural_consensus.timeouts.periods import covered, overlaps, total

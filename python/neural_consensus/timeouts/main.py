@@ -10,7 +10,7 @@ from pathlib import Path
 import numpy as np
 
 from neural_consensus.importers.output import replacing_result, set_aside, spare
-from neural_consensus.importers.program import naming, note, prepare_output, refusing
+from neural_consensus.messages import naming, note, prepare_output, refusing
 from neural_consensus.programs import program
 from neural_consensus.timeouts import trials
 from neural_consensus.timeouts.answer import Answer, Tried

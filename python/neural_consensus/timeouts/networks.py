@@ -8,7 +8,7 @@ import numpy as np
 import pandas as pd
 
 from neural_consensus.import_network import read_table
-from neural_consensus.importers.program import Refusal, note
+from neural_consensus.messages import Refusal, note
 from neural_consensus.importers.text import read_text
 from neural_consensus.importers.trace import Sample, Trace
 from neural_consensus.importers.values import YEAR

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from neural_consensus.importers.program import Refusal
+from neural_consensus.messages import Refusal
 from neural_consensus.timeouts.periods import NONE, moment_text, overlaps
 
 Pair = tuple[int, int]  # the host that sends, and the one that hears

@@ -6,7 +6,7 @@ from datetime import datetime, timezone
 
 import numpy as np
 
-from neural_consensus.importers.program import Refusal
+from neural_consensus.messages import Refusal
 from neural_consensus.importers.values import Numbers, moment_of
 
 NONE = np.empty((0, 2))

@@ -7,7 +7,7 @@ import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
-from neural_consensus.importers.program import Refusal
+from neural_consensus.messages import Refusal
 from neural_consensus.programs import program
 
 

@@ -3,7 +3,7 @@
 
 import re
 
-from neural_consensus.importers.program import Refusal
+from neural_consensus.messages import Refusal
 from neural_consensus.timeouts.systems import System, Values
 
 COUNT = re.compile(r"multiplier$|Tick$|Limit$")  # settings that are no times

@@ -7,7 +7,7 @@ from typing import Any
 
 import numpy as np
 
-from neural_consensus.importers.program import Refusal
+from neural_consensus.messages import Refusal
 from neural_consensus.intervals import rate_interval
 from neural_consensus.programs import IN_BULK
 from neural_consensus.timeouts.answer import Answer, Tried

@@ -18,7 +18,7 @@ from neural_consensus.compare.scoring.diagnoses import (ALL_INCIDENTS, CONGESTED
                                                         FALSE_WHEN_HEALTHY, INCIDENTS_RIGHT)
 from neural_consensus.compare.scoring.forecasts import TIMEOUT
 from neural_consensus.compare.scoring.suspicions import DETECTION, FALSE_POSITIVES
-from neural_consensus.importers.program import stop
+from neural_consensus.messages import stop
 from neural_consensus.intervals import jackknife_interval, mean_interval, paired_interval
 from neural_consensus.transfer.experiment import PRETRAINED, SCRATCH, Experiment, label_of
 

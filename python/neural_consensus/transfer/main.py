@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from neural_consensus.importers.output import output, replacing_result, set_aside
-from neural_consensus.importers.program import naming
+from neural_consensus.messages import naming
 from neural_consensus.sweep import job_options
 from neural_consensus.transfer import answer, options
 from neural_consensus.transfer.figures import Result

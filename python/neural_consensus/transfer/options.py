@@ -20,7 +20,7 @@ from neural_consensus.compare import options as of_compare
 from neural_consensus.compare.comparison import Case, Comparison
 from neural_consensus.compare.report.words import short_names
 from neural_consensus.importers.options import Options
-from neural_consensus.importers.program import stop
+from neural_consensus.messages import stop
 from neural_consensus.programs import shipped_with
 from neural_consensus.sweep.runner import Runner, has_other_results
 from neural_consensus.transfer import pretraining

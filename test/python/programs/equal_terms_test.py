@@ -70,6 +70,12 @@ class EqualTerms(Runs):
         self.write("    def score(self, peers): return [HEALTHY for _ in peers]")
         self.assertEqual(self.call(f"--act-on={MINE}").returncode, 0)
 
+    def test_a_file_of_torch_export_is_told_the_way(self):
+        (self.place / "mine.pt2").write_bytes(b"PK\x03\x04")
+        refused = self.call("--detector=neural:model=mine.pt2")
+        self.assertEqual(refused.returncode, 2)
+        self.assertIn("torch.export: expected a model in Python", refused.stderr)
+
     def test_wrong_outputs_are_refused_in_one_line(self):
         for further, cause in (("'cause': 1", "the key cause: expected classes, causes"),
                                ("'causes': [[1]] * 6", "expected [6, 4]"), ("'anomaly': 1", "expected [6]")):

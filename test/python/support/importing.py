@@ -8,7 +8,7 @@ import unittest
 from typing import NamedTuple
 from unittest import mock
 
-from neural_consensus.importers import program
+from neural_consensus import messages
 
 
 class Run(NamedTuple):
@@ -20,7 +20,7 @@ class Run(NamedTuple):
 def run(name, text, *options, with_kind=False):
     """Runs a tool on a text, or on bytes. The column kind of a recording is left out unless asked for."""
     module = importlib.import_module("neural_consensus." + name.replace("-", "_"))
-    program.forget_notes()
+    messages.forget_notes()
     out, said, status = io.StringIO(), io.StringIO(), 0
     with tempfile.NamedTemporaryFile() as file:
         file.write(text if isinstance(text, bytes) else text.encode())

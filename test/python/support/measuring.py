@@ -14,7 +14,7 @@ from unittest import mock
 
 import numpy as np
 
-from neural_consensus.importers.program import forget_notes
+from neural_consensus.messages import forget_notes
 from neural_consensus.timeouts import answer
 from neural_consensus.timeouts.files import read
 from neural_consensus.timeouts.measurement import Measurement

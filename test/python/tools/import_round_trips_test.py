@@ -8,7 +8,7 @@ from pathlib import Path
 
 from importing import Importing, run
 
-from neural_consensus.importers.program import Refusal
+from neural_consensus.messages import Refusal
 from neural_consensus.recording import read_recording
 
 HEAD = "seq,sent_s,arrived_s"

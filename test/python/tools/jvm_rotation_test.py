@@ -12,7 +12,7 @@ import numpy as np
 
 from neural_consensus.importers.jvm_log import read_pauses
 from neural_consensus.importers.jvm_rotation import logs_among
-from neural_consensus.importers.program import forget_notes
+from neural_consensus.messages import forget_notes
 from neural_consensus.timeouts.logs import read_log
 from neural_consensus.timeouts.periods import NONE, period_in
 

@@ -14,7 +14,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-from neural_consensus.importers.program import forget_notes
+from neural_consensus.messages import forget_notes
 from neural_consensus.programs import program
 from neural_consensus.sweep import used_files
 from neural_consensus.sweep.runner import Job, Runner

@@ -11,7 +11,7 @@ from pathlib import Path
 import pandas as pd
 from importing import run
 
-from neural_consensus.importers.program import Refusal
+from neural_consensus.messages import Refusal
 from neural_consensus.recording import pieces_of, read_recording
 
 PROGRAMS = Path(os.environ.get("NC_PROGRAMS", "build/bin"))

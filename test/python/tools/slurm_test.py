@@ -14,7 +14,7 @@ from pathlib import Path
 from unittest import mock
 
 from neural_consensus import slurm
-from neural_consensus.importers.program import forget_notes
+from neural_consensus.messages import forget_notes
 from neural_consensus.sweep import slurm_jobs
 from neural_consensus.sweep.interruption import Interruption
 from neural_consensus.sweep.job_array import JobArray

@@ -12,7 +12,7 @@ from unittest import mock
 import numpy as np
 import pandas as pd
 
-from neural_consensus.importers.program import Refusal
+from neural_consensus.messages import Refusal
 from neural_consensus.recording import halved
 from neural_consensus.timeouts.behaviour import Behaviour
 from neural_consensus.timeouts.causes import shared_silences

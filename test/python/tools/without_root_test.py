@@ -67,6 +67,15 @@ class Environment(Clone):
         self.assertEqual(self.start("scripts/build.sh", "programs", CONDA_PREFIX=self.own).returncode, 0)
         self.assertFalse(Path("called").exists())
 
+    def test_an_old_compiler_or_cmake_is_refused_before_anything_is_installed(self) -> None:
+        self.program("my env/bin/c++", "echo 12 __clang__")
+        self.program("my env/bin/cmake", "echo cmake version 3.25.1")
+        done = self.start("scripts/build.sh", "programs", CXX="c++")
+        self.assertEqual((done.returncode, done.stderr.count("\n")), (2, 1))
+        self.assertIn("GCC 16 in place of 12 and CMake 4.4 in place of 3.25.1: run scripts/install-toolchain",
+                      done.stderr)
+        self.assertFalse(Path("called").exists() or Path("build").exists())
+
     def test_an_environment_without_the_packages_is_named(self) -> None:
         def said() -> str:
             done = self.start("scripts/install-deps.sh", "simulator", CONDA_PREFIX=self.own)
@@ -84,9 +93,9 @@ class Environment(Clone):
         self.write("old/sitecustomize.py", "import sys\nsys.version_info = (3, 9, 18)\n")
         done = self.start(TOOL, "--help", PYTHONPATH="old")
         self.assertEqual((done.returncode, done.stderr.count("\n")), (2, 1))
-        self.assertRegex(done.stderr, r"needs Python 3\.10 or later, and .* is 3\.9")
+        self.assertRegex(done.stderr, r"needs Python 3\.11 or later, and .* is 3\.9")
         done = self.start("scripts/progress.py", "Building", "true", PYTHONPATH="old")
-        self.assertRegex(done.stderr, r"^progress.py: needs Python 3\.10 .*\n$")
+        self.assertRegex(done.stderr, r"^progress.py: needs Python 3\.11 .*\n$")
 
 
 class Jobs(Clone):

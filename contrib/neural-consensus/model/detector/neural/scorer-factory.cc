@@ -41,6 +41,12 @@ IsScript(const std::string& path)
     std::array<char, 4> first{};
     std::ifstream(path, std::ios::binary).read(first.data(), first.size());
     const bool isArchive = first == std::array<char, 4>{'P', 'K', '\x03', '\x04'};
+    if (isArchive && boost::iends_with(path, ".pt2"))
+    {
+        throw std::runtime_error("model file " + path +
+                                 ": LibTorch cannot run a file of torch.export: expected a model "
+                                 "in Python that loads it (doc/how-to/own-model.md)");
+    }
     if (isArchive && !HasNameOfScript(path))
     {
         throw std::runtime_error("model file " + path +

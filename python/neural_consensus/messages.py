@@ -1,4 +1,4 @@
-"""What the import programs share: how they refuse a file or say what they chose."""
+"""How the tools refuse an input, or say what they chose."""
 
 import contextlib
 import io
