@@ -49,10 +49,13 @@ if [[ -n ${CONDA_PREFIX:-} && ${CONDA_DEFAULT_ENV:-} != base ]]; then
     "installed while it is active: deactivate it, or add the packages of environment.yml"
   exit 0
 fi
-# No package brings these, so nothing is installed in vain, and CMake remembers no compiler that is too old.
+# No package brings these, so nothing is installed in vain, and CMake remembers no GCC that is too old.
+# A configured build has its compiler already.
 is_at_least() { [ "$(printf '%s\n' "$2" "$1" | sort -V | head -n 1)" = "$2" ]; }
-if [[ " $* " == *" simulator "* ]]; then
-  read -r gcc clang < <(echo __GNUC__ __clang__ | ${CXX:-c++} -E -P -x c++ - 2>/dev/null | tail -n 1) || true
+if [[ " $* " == *" simulator "* && ! -e $(dirname "$0")/../build/build.ninja ]]; then
+  compiler=("${CXX:-c++}")
+  command -v "${compiler[0]}" >/dev/null || read -ra compiler <<<"${compiler[0]}" # such as "ccache g++"
+  read -r gcc clang < <(echo __GNUC__ __clang__ | "${compiler[@]}" -E -P -x c++ - 2>/dev/null | tail -n 1) || true
   cmake=$(cmake --version 2>/dev/null | sed -n 's/^cmake version //p') || true
   wanted=()
   [ "$clang" = 1 ] || is_at_least "${gcc:-0}" 16 || wanted+=("GCC 16 in place of ${gcc:-none}")

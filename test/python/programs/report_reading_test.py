@@ -59,6 +59,17 @@ class Reading(Browsing):
         crash = json.loads((self.raft / "summary.json").read_text())["faults"][0]
         self.assertTrue(start < crash["leader_lost_s"] < crash["leader_lost_s"] + crash["failover_s"] < end)
 
+    def test_a_zoom_at_the_end_of_a_fault_keeps_its_recovery_in_view(self):
+        self.open(self.raft / "report.html", "#at=50&choice=0.fault.0")
+        self.press("+++++")
+        self.assertEqual(self.script("return [course.moment, course.shows(course.moment)]"), [50e6, True])
+
+    def test_a_fault_shows_no_proof_of_another_one(self):
+        folder = simulate(self.place / "twice", *CHAIN[:-1], "--fault=byzantine-selective@24s+4s:node=3")
+        for fault, has_proof in ((0, True), (1, False)):
+            self.open(folder / "report.html", f"#choice=0.fault.{fault}")
+            self.assertEqual("Proof" in self.text("#details"), has_proof)
+
     def test_back_and_escape_close_the_details(self):
         self.open(self.raft / "report.html")
         for close in (self.browser.back, lambda: self.press("\ue00c")):

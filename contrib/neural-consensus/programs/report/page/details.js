@@ -86,9 +86,10 @@ class Details {
     );
   }
 
-  /** A sentence for each offence that was proven of the server of a fault or an incident. */
-  #proofsAgainst(run, { server }) {
-    return run.proofs.filter(({ accused }) => accused === server).map(({ time, observer, rule, term, index }) => {
+  /** A sentence for each offence that was first proven during a fault or an incident, or within 5 s of it. */
+  #proofsAgainst(run, { server, start, end }) {
+    const isOwn = ({ accused, time }) => accused === server && time >= start && time <= end + 5 * SECOND;
+    return run.proofs.filter(isOwn).map(({ time, observer, rule, term, index }) => {
       const place = run.system === "Tendermint" ? `at height ${term}, in round ${index}`
         : `in term ${term}${+index > 0 ? `, at index ${index}` : ""}`;
       return `Proof: from ${exactly(time, 3)} on, server ${observer} can show that server ${server} has signed ` +

@@ -126,11 +126,12 @@ class Course {
     this.window = [start, start + size];
   }
 
-  /** Holds the moment in its place, or else the start of a chosen fault or incident, with what follows it. */
+  /** Holds the moment in its place. Early in a chosen fault or incident, it holds the start and what follows. */
   zoom(factor) {
     const [from, to] = this.window;
     const length = (to - from) / factor;
-    if (["fault", "incident"].includes(this.choice?.type) && this.shows(this.choice.start)) {
+    const isNearStart = ["fault", "incident"].includes(this.choice?.type) && this.moment <= momentIn(this.choice) + 1;
+    if (isNearStart && this.shows(this.choice.start)) {
       this.#move(this.choice.start - length / 4, length);
       this.moment = clamp(this.moment, ...this.window);
     } else {
