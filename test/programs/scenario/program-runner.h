@@ -38,7 +38,7 @@ RunProgramLine(const std::string& line,
     const std::string command = environment + " " + program + arguments + " >" +
                                 (output.empty() ? folder / "out" : output) + " 2>" +
                                 (folder / "err") + " </dev/null";
-    const int status = std::system(command.c_str());
+    const int status = std::system(command.c_str()); // NOLINT(bugprone-command-processor)
     return {WIFEXITED(status) ? WEXITSTATUS(status) : -1,
             ReadAll(folder / "out"),
             ReadAll(folder / "err")};

@@ -30,9 +30,9 @@ class Matrix
 {
   public:
     /** @param given [outputs, inputs] */
-    Matrix(const Values& given, std::size_t inputs)
+    Matrix(const Values& given, std::size_t outputs, std::size_t inputs)
         : m_inputs(inputs),
-          m_outputs(given.size() / inputs),
+          m_outputs(outputs),
           m_weights((m_outputs + BLOCK - 1) / BLOCK * BLOCK * inputs)
     {
         for (std::size_t out = 0; out < m_outputs; ++out)
@@ -96,7 +96,7 @@ class Dense
           std::size_t inputs,
           std::size_t outputs)
         : m_bias(Find(model, name + ".bias", {outputs})),
-          m_weights(Find(model, name + ".weight", {outputs, inputs}), inputs)
+          m_weights(Find(model, name + ".weight", {outputs, inputs}), outputs, inputs)
     {
     }
 
@@ -137,7 +137,7 @@ LowerTriangle(Values square, std::size_t width)
     {
         std::fill_n(square.data() + row * width + row + 1, width - row - 1, 0.0F);
     }
-    return {square, width};
+    return {square, width, width};
 }
 
 class StreamingScorer : public PeerScorer
