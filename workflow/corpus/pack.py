@@ -131,8 +131,9 @@ def pack_rows(shard, folder, faults, servers, thinning, seed, observers):
     last = int(labels["time_ns"].max()) // TICK_NS
     eventful = eventful_ticks(labels, faults, servers, last)
     rows = thin(rows, eventful, kept_blocks(servers, last, thinning, seed))
-    if "congested" in rows:  # labels know only faults, so they call these pairs healthy
-        rows.loc[rows["congested"] == 1, "weight"] = 0
+    left_out = "misleading" if "misleading" in rows else "congested"
+    if left_out in rows:  # labels know only faults, so they call these pairs healthy
+        rows.loc[rows[left_out] == 1, "weight"] = 0
     shard.add("rows/time_ns", rows["time_ns"], np.int64)
     for name in ("observer", "target"):
         shard.add(f"rows/{name}", rows[name], np.uint16)

@@ -17,7 +17,7 @@ from neural_consensus.model_host import CLASSES
 
 NO_LABEL = -1  # the observer is down or paused
 KEYS = ["time_s", "observer", "target"]
-LATER_FLAGS = ("natural_silence", "congested")  # columns of labels.csv that older runs lack
+LATER_FLAGS = ("natural_silence", "misleading")  # columns of labels.csv that older runs lack
 LINES_AT_ONCE = 2000
 
 
@@ -108,13 +108,16 @@ class RunFolder:
             except (ValueError, IndexError) as error:
                 raise ValueError(f"{self.path}: expected observations.csv and labels.csv of one whole run: "
                                  f"{error}") from None
-        *known, congested = np.array(truth).reshape(-1, len(Truth._fields)).T
-        return Truth._make([*known, (1 - congested).astype(np.float32)])
+        *known, misleading = np.array(truth).reshape(-1, len(Truth._fields)).T
+        return Truth._make([*known, (1 - misleading).astype(np.float32)])
 
 
 def labels_in(lines: Iterator[str], flags: Sequence[str]) -> Iterator[list[str]]:
     """The keys, the label and the flags of each line."""
-    header = [*next(lines, "").strip().split(","), *LATER_FLAGS]
+    names = next(lines, "").strip()
+    if "misleading" not in names:  # `congested` then marks the rows to leave out
+        names = names.replace("congested", "misleading")
+    header = [*names.split(","), *LATER_FLAGS]
     columns = [header.index(name) for name in (*KEYS, "label", *flags)]
     for line in lines:
         cells = [*line.strip().split(","), *["0"] * len(LATER_FLAGS)]

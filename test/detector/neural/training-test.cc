@@ -12,6 +12,7 @@
 #include <map>
 #include <set>
 #include <sstream>
+#include <utility>
 
 using namespace ns3::neural;
 using namespace ns3::neural::test;
@@ -103,6 +104,16 @@ TEST(NeuralSplit, DoesNotLearnACongestedPairAsHealth)
     }
     WriteFile(folder.Path("a/labels.csv"), marked);
     EXPECT_EQ(ReadRuns(folder.Path(""), 1).Windows().size(), 15U);
+
+    // Where a run tells which of the congested rows mislead, the others count.
+    lines = std::istringstream(std::exchange(marked, ""));
+    row = 0;
+    for (std::string line; std::getline(lines, line); ++row)
+    {
+        marked += line + (row == 0 ? ",misleading\n" : row > 18 ? ",1\n" : ",0\n");
+    }
+    WriteFile(folder.Path("a/labels.csv"), marked);
+    EXPECT_EQ(ReadRuns(folder.Path(""), 1).Windows().size(), 18U);
 }
 
 TEST(NeuralSplit, LeavesOutWhatIsNotLearntFrom)

@@ -128,7 +128,8 @@ TEST(Scenario, TheFilesHaveTheColumnsThatAreDocumented)
         {"suspicions.csv", "time_s,observer,target,detector,suspected,level"},
         {"labels.csv",
          "time_s,observer,target,label,subtype,seconds_to_crash,predictable,identifiable,grace,"
-         "identifiable_core,identifiable_vitals,identifiable_v2,natural_silence,congested"},
+         "identifiable_core,identifiable_vitals,identifiable_v2,natural_silence,congested,"
+         "misleading"},
         {"heartbeats.csv", "observer,target,seq,sent_s,arrived_s"},
         {"proofs.csv", "time_s,observer,accused,rule,term,index,witness"},
         {"roles.csv", "time_s,server,role,term"}};

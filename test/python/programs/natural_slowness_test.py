@@ -50,6 +50,7 @@ class NaturalSlowness(Runs):
             self.assertEqual({row["label"] for row in labels}, {"healthy"})
             marked = [float(row["time_s"]) for row in labels if row["congested"] == "1"]
             self.assertEqual((round(min(marked)), round(max(marked))), (70, 82))
+            self.assertTrue(all(row["misleading"] == row["congested"] for row in labels))
 
     def test_the_load_explains_a_slow_leader(self):
         for self.stack in "direct", "ip":
@@ -92,6 +93,13 @@ class NaturalSlowness(Runs):
             summary = self.simulate(*noisy, *options)
             self.assertGreater(summary["detectors"]["neural"]["diagnosis"]["false_incidents"], 3)
             self.assertEqual("adapt the model" in self.printed, is_advised)
+
+    def test_the_usual_jitter_of_a_network_is_learnt_as_healthy(self):
+        self.simulate("--topology=internet", "--warm-up=1min", "--duration=1min", "--detector=neural",
+                      "--observations")
+        labels = self.rows("run/labels.csv")
+        self.assertGreater(sum(row["congested"] == "1" for row in labels), len(labels) / 2)
+        self.assertGreater(len(data.load(self.place / "run", all_windows=True).labels), 0.9 * len(labels))
 
     def test_a_congested_link_has_the_names_of_the_file_and_its_windows_are_left_out(self):
         links = ["from,to,delay,rate", "1,home,0.1ms,1Gbps", "2,home,0.1ms,1Gbps",

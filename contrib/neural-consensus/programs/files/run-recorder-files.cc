@@ -27,7 +27,7 @@ RunRecorder::Commit(const faults::FaultLog& log,
     faults::WriteFaults(faultFile.Stream(), log);
 
     WriteTruth("labels.csv",
-               judge::WithCongestionColumn(
+               judge::WithCongestionColumns(
                    judge::WithSilenceColumn(faults::LabelColumns(labels), silences),
                    congestion),
                ticks,

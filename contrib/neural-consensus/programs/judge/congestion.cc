@@ -2,6 +2,7 @@
 #include "congestion.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace ns3::judge
 {
@@ -39,6 +40,31 @@ WhenSlownessShows(const std::vector<Congestion>& congestion)
         }
     }
     return shown;
+}
+
+/** @return whether the link of a row's pair, or one of its ends, is among the slow ones then */
+bool
+Concerns(const std::map<neural::Link, TimeSet>& slow, const faults::LabelKey& key)
+{
+    const auto isSlow = [&](uint32_t a, uint32_t b) {
+        const auto times = slow.find(std::minmax(a, b));
+        return times != slow.end() && times->second.Contains(key.at);
+    };
+    return isSlow(key.observer, key.target) || isSlow(key.observer, key.observer) ||
+           isSlow(key.target, key.target);
+}
+
+/**
+ * @return whether it looks like an injected fault. Load, busy disks and a path's recurring slowness
+ *         are the normal state of a deployment: a model that never learns them raises alarms there.
+ */
+bool
+Misleads(const Congestion& slowness)
+{
+    constexpr std::size_t RECURRING = 3; // spells in a run
+    return slowness.cause == Congestion::Cause::QUEUE ||
+           (slowness.cause == Congestion::Cause::NETWORK &&
+            slowness.times.Widened({}, AFTER_CONGESTION).Spans().size() < RECURRING);
 }
 
 } // namespace
@@ -81,21 +107,19 @@ CongestedTimes(const TimeSet& overdue)
 }
 
 faults::TruthColumns
-WithCongestionColumn(const faults::TruthColumns& columns, const std::vector<Congestion>& congestion)
+WithCongestionColumns(const faults::TruthColumns& columns,
+                      const std::vector<Congestion>& congestion)
 {
+    const auto misleading =
+        congestion | std::views::filter(Misleads) | std::ranges::to<std::vector>();
     return {
-        columns.names + ",congested",
+        columns.names + ",congested,misleading",
         [append = columns.append,
-         shown = WhenSlownessShows(congestion)](const faults::LabelKey& key, std::string& line) {
+         slow = WhenSlownessShows(congestion),
+         misleads = WhenSlownessShows(misleading)](const faults::LabelKey& key, std::string& line) {
             append(key, line);
-            const auto shows = [&](uint32_t a, uint32_t b) {
-                const auto times = shown.find(std::minmax(a, b));
-                return times != shown.end() && times->second.Contains(key.at);
-            };
-            const bool isCongested = shows(key.observer, key.target) ||
-                                     shows(key.observer, key.observer) ||
-                                     shows(key.target, key.target);
-            line += isCongested ? ",1" : ",0";
+            line += Concerns(slow, key) ? ",1" : ",0";
+            line += Concerns(misleads, key) ? ",1" : ",0";
         }};
 }
 

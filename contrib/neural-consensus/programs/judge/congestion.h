@@ -62,11 +62,12 @@ class MostOfTheTime
 TimeSet CongestedTimes(const TimeSet& overdue);
 
 /**
- * @return the columns with `congested` behind them. It is 1 while a pair's link or one of its ends
- *         is slow by any of the causes that explain incidents, and while features still show it.
+ * @return the columns with two more. `congested` is 1 while a pair's link or one of its ends is
+ *         slow by any of the causes that explain incidents, and while features still show it.
+ *         `misleading` has the part of these rows that training leaves out.
  */
-faults::TruthColumns WithCongestionColumn(const faults::TruthColumns& columns,
-                                          const std::vector<Congestion>& congestion);
+faults::TruthColumns WithCongestionColumns(const faults::TruthColumns& columns,
+                                           const std::vector<Congestion>& congestion);
 
 } // namespace ns3::judge
 

@@ -66,17 +66,17 @@ WithKey(const std::vector<std::string>& names)
 }
 
 /**
- * Older runs lack `congested`, or also `natural_silence`. As optional columns, these would forbid a
- * user's own ones.
- * @param later takes how many of the two the file has
+ * Older runs lack some of the last three columns. As optional columns, these would forbid a user's
+ * own ones.
+ * @param later takes how many of the three the file has
  */
 CsvTable
 OpenLabels(const std::string& path, int& later)
 {
     std::vector<std::string> names{"label", "subtype", "seconds_to_crash", "predictable", "grace"};
     names.insert(names.end(), IDENTIFIABLE_COLUMNS.begin(), IDENTIFIABLE_COLUMNS.end());
-    names.insert(names.end(), {"natural_silence", "congested"});
-    for (later = 2; later > 0; --later)
+    names.insert(names.end(), {"natural_silence", "congested", "misleading"});
+    for (later = 3; later > 0; --later)
     {
         try
         {
@@ -132,8 +132,9 @@ class LabelReader
             row.predictable = Flag(6);
             row.grace = Flag(7);
             row.naturalSilence = m_laterColumns > 0 && Flag(8 + row.identifiable.size());
-            // Labels know only faults, so they call a pair behind a congested queue healthy.
-            row.weight = m_laterColumns > 1 && Flag(9 + row.identifiable.size()) ? 0 : 1;
+            // In a run without `misleading`, `congested` marks the rows to leave out.
+            row.weight =
+                m_laterColumns > 1 && Flag(7 + m_laterColumns + row.identifiable.size()) ? 0 : 1;
             for (std::size_t i = 0; i < row.identifiable.size(); ++i)
             {
                 row.identifiable[i] = Flag(8 + i);
