@@ -77,7 +77,7 @@ measurements:
     page: guide/adapt.md
     files: {demo/transfer/curve.png: images/demo-transfer.png}
   adapted:
-    command: scripts/neural-consensus adapt --quick --topology=internet --out=results/internet.ncm
+    command: scripts/neural-consensus adapt --quick --topology=internet --seed=21 --out=results/internet.ncm
     minutes: 2
     parts: [vitals.forecast, vitals.classifier]
     reference: classes

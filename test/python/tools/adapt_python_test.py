@@ -13,6 +13,7 @@ from unittest import mock
 from simulating import Runs
 
 from neural_consensus.adapt import decisions, main, options, probe, python_file, python_model
+from neural_consensus.adapt.device import Device
 
 # Until it is trained, it takes server 1 for slow in 3 of each 20 seconds. Its training may make it calm,
 # blind to all, blind to slow disks, or a crier that calls one server after the other slow.
@@ -147,7 +148,7 @@ class PythonModel(Runs):
         self.simulate("--nodes=3", "--duration=5s", "--fault=host-crash@2s", "--profile=vitals",
                       "--observations")
         with contextlib.redirect_stderr(io.StringIO()) as said, self.assertRaises(SystemExit):
-            python_model.run_trainer(Path("mine.py"), self.place, ["run"])
+            python_model.run_trainer(Path("mine.py"), self.place, Device(), ["run"])
         self.assertIn("scores as before fit()", said.getvalue())
 
 
