@@ -88,7 +88,8 @@ class Details {
 
   /** A sentence for each offence that was first proven during a fault or an incident, or within 5 s of it. */
   #proofsAgainst(run, { server, start, end }) {
-    const isOwn = ({ accused, time }) => accused === server && time >= start && time <= end + 5 * SECOND;
+    // An incident can begin with the step of the diagnosis after its proof.
+    const isOwn = ({ accused, time }) => accused === server && time >= start - SECOND && time <= end + 5 * SECOND;
     return run.proofs.filter(isOwn).map(({ time, observer, rule, term, index }) => {
       const place = run.system === "Tendermint" ? `at height ${term}, in round ${index}`
         : `in term ${term}${+index > 0 ? `, at index ${index}` : ""}`;
