@@ -10,8 +10,11 @@ namespace ns3::judge
 /**
  * Slow paths of a server are not its own trouble if they lead through a backbone. That shows in a
  * neighbour, whose path to the server is fine, and whose paths to the same peers are slow as well.
+ * @param server that an incident blames
  * @param cause that an incident names. Times in which a fault has given the server this trouble are
  *        left out.
+ * @param span of the incident
+ * @param truth of the run
  * @return such a neighbour for most of the server's slow paths in a span, whether a fault or the
  *         network has slowed them; 0 if there is none
  */

@@ -20,6 +20,7 @@ namespace ns3
 /**
  * Describes them in a group of their own, if there are any.
  * @param all the other options, to which they are added
+ * @param script the user's own command line, or null
  * @throws std::invalid_argument if one has the name of another option
  */
 void DescribeOwnOptions(boost::program_options::options_description& all,

@@ -28,6 +28,7 @@ std::vector<detection::FaultInterval> ExcusedTimes(const FaultLog& log,
  * A paused observer cannot take a suspicion back.
  * @param times that are excused anyway
  * @param pauses of all servers
+ * @param observer whose pauses count
  * @param mind of the observer about one target
  * @return the times, with those pauses of the observer that it began with a suspicion
  */

@@ -30,6 +30,8 @@ Calibration Calibrate(PeerScorer& scorer,
  * their thresholds, and both say what is anomalous. Other runs tell how often each class occurs.
  * @param scorer the network, without offsets
  * @param data whose validation windows are judged
+ * @param known what is known about the data
+ * @param calibration of the network, which is changed
  */
 void Recalibrate(PeerScorer& scorer,
                  const TrainingData& data,

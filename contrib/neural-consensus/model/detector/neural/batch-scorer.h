@@ -45,6 +45,7 @@ class BatchScorer : public WindowScorer
     /**
      * @param features names of the model's inputs, any of FeatureNames(Profile::VITALS)
      * @param window ticks of each peer that a batch holds, 1 to 1000
+     * @param sight what the model sees beside the rows of one pair
      * @throws std::invalid_argument naming a feature that does not exist, or the window
      */
     explicit BatchScorer(const std::vector<std::string>& features,

@@ -60,6 +60,7 @@ class Network
 
     /**
      * @param windows of prepared rows, [windows, rows, values], on the CPU
+     * @param wantsErrors whether the decoder runs, too
      * @return on the CPU: their logits, and if wanted their errors of reconstruction
      */
     std::pair<at::Tensor, at::Tensor> Score(const at::Tensor& windows, bool wantsErrors);

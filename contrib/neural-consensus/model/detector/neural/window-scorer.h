@@ -21,13 +21,14 @@ class WindowScorer : public PeerScorer
   protected:
     /**
      * @param config whose `window` is the number of rows that Forward() gets of each peer
+     * @param calibration of the model
      * @param derived values that a subclass appends to each row before it passes the row on
      */
     explicit WindowScorer(const ModelConfig& config,
                           const Calibration& calibration = {},
                           std::size_t derived = 0);
 
-    /** @param windows [peers, rows, values], the oldest row first */
+    /** Scores the peers. Their `windows` are [peers, rows, values], the oldest row first. */
     virtual void Forward(const std::vector<uint32_t>& peers,
                          const float* windows,
                          Wanted wanted,

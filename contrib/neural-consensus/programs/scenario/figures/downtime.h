@@ -21,6 +21,8 @@ struct Downtime
 };
 
 /**
+ * @param record of the run
+ * @param setting of the run
  * @param leaderless the failovers, and when no leader could commit; none for a chain of blocks
  * @param run from the end of the start-up
  */

@@ -20,6 +20,7 @@ std::vector<std::string> HashedInputsOf(const ScenarioOptions& options);
 
 /**
  * @param detectors those of the command line, and then those of the stored run
+ * @param typed the options of the command line alone
  * @return them without each stored one whose model the command line gives anew
  */
 std::vector<std::string> WithTypedModels(const std::vector<std::string>& detectors,
