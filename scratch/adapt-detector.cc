@@ -4,10 +4,12 @@
 
 #include "model/codec/text-values.h"
 #include "model/detector/learning/adaptation.h"
+#include "model/detector/learning/cluster-training.h"
 #include "model/detector/learning/forecast-trainer.h"
 #include "model/detector/learning/run-reader.h"
 #include "model/detector/learning/training.h"
 #include "model/detector/learning/window-dataset.h"
+#include "model/detector/neural/cluster-network.h"
 #include "model/detector/neural/model-file.h"
 #include "model/detector/neural/neural-backend.h"
 #include "model/detector/neural/resolved-detector.h"
@@ -25,6 +27,7 @@
 #include <algorithm>
 #include <boost/program_options.hpp>
 #include <expected>
+#include <format>
 #include <iomanip>
 #include <iostream>
 #include <memory>
@@ -48,6 +51,10 @@ struct Options
     std::vector<std::string> heartbeats;
     std::string known{"auto"};
     std::string forecast;
+    std::string cluster;
+    std::string only;
+    std::vector<std::string> rehearsed;
+    double rehearsalWeight{1};
     std::string averageWith;
     std::vector<std::string> holds;
     std::string split{"train"};
@@ -90,9 +97,12 @@ Describe(Options& options)
     add("forecast",
         po::value(&options.forecast)->value_name("FILE"),
         "a model file whose forecast replaces that of --model");
+    add("cluster",
+        po::value(&options.cluster)->value_name("FILE"),
+        "a model file whose cluster network replaces that of --model, or none to remove it");
     add("average-with",
         po::value(&options.averageWith)->value_name("FILE"),
-        "the model from which --model was fine-tuned: the classifier's weights go halfway back");
+        "the model from which --model was fine-tuned: its weights go halfway back");
     add("hold",
         po::value(&options.holds)->value_name("[CAUSE=]TIME"),
         "how long slowness has to last until it is an incident, for all causes or for processor, "
@@ -112,6 +122,16 @@ Describe(Options& options)
         "reported wrongly. nothing: "
         "estimates the frequency of each class. auto needs labels: labels if these show a "
         "fault, otherwise healthy");
+    add("only",
+        po::value(&options.only)->value_name("PART"),
+        "classifier or cluster: train only this network on --data. With cluster and "
+        "--from-scratch, any model of the profile vitals gets a new cluster network");
+    add("rehearse",
+        po::value(&options.rehearsed)->value_name("DIR"),
+        "runs as for --data, any number, on which the cluster network keeps its outputs");
+    add("rehearsal-weight",
+        po::value(&options.rehearsalWeight)->value_name("X")->default_value(1),
+        "of these runs in the loss, beside those of --data");
     add("out", po::value(&options.out)->value_name("FILE"), "the model file to write");
     add("card",
         po::value(&options.card)->value_name("FILE"),
@@ -121,14 +141,15 @@ Describe(Options& options)
         "which runs of a corpus: train, validation or test");
     add("episodes",
         po::value(&options.episodes)->value_name("N")->default_value(options.episodes),
-        "with labels: train on this many episodes of each class, drawn at random; 0 for all");
+        "with labels: train only the classifier, on this many episodes of each class, drawn at "
+        "random; 0 for all");
     add("all-windows",
         po::bool_switch(&options.allWindows),
         "with labels: also train on faults that are not identifiable, as for the default models");
     add("epochs",
         po::value(&options.epochs)->value_name("N")->default_value(options.epochs),
         "epochs for the layers behind the encoder, and then as many for all layers, 1 to 100000; "
-        "the forecast takes 100 steps in each");
+        "the forecast takes 100 steps in each, and the cluster network has one stage");
     add("freeze-encoder",
         po::bool_switch(&options.freezeEncoder),
         "train only the layers behind the encoder: the classifier, and the decoder if there is "
@@ -138,7 +159,8 @@ Describe(Options& options)
         "train all layers in one stage, from the full learning rate down to 0");
     add("from-scratch",
         po::bool_switch(&options.fromScratch),
-        "as --all-layers, but from random weights: the baseline of transfer learning");
+        "as --all-layers, but from random weights, and without a cluster network: the baseline "
+        "of transfer learning");
     add("weights-only",
         po::bool_switch(&options.weightsOnly),
         "with labels: train on all data without validation, and keep the model's report rules, "
@@ -152,7 +174,7 @@ Describe(Options& options)
         po::value<double>()->value_name("X")->notifier(
             [&options](double rate) { options.learningRate = rate; }),
         "of the forecast (0.0003), and of the layers behind the encoder (0.001); all layers get a "
-        "tenth of it");
+        "tenth of it, and the cluster network a quarter, or from scratch all of it (0.004)");
     add("input-noise",
         po::value(&options.inputNoise)->value_name("X")->default_value(0),
         "deviation of random offsets on the classifier's normalised features, 0 to 10");
@@ -303,14 +325,128 @@ WhatIsKnown(const Options& options)
     return known;
 }
 
+/** @return what was done */
+std::string
+ReplaceClusterNetwork(const Options& options, StoredModel& model)
+{
+    if (options.cluster == "none")
+    {
+        model.cluster.clear();
+        return "left out any cluster network";
+    }
+    model.cluster = ReadModelFile(ModelFileIn(options.cluster)).cluster;
+    if (model.cluster.empty() || model.config.profile != Profile::VITALS)
+    {
+        throw std::invalid_argument("--cluster: expected a file with a cluster network, and a "
+                                    "--model of the profile vitals");
+    }
+    return "took the cluster network of " + options.cluster;
+}
+
+/** Runs without labels count as healthy. Those of earlier versions are left out. */
+std::vector<ClusterRun>
+ReadClusterRuns(const Options& options,
+                const std::vector<std::string>& paths,
+                const Normaliser& normaliser,
+                bool labelled)
+{
+    constexpr std::size_t MOST_ROWS = 12'000'000;
+    std::vector<ClusterRun> runs;
+    const auto take = [&](CorpusRun run) {
+        run.states = labelled ? run.states : std::vector<TrueState>();
+        if (std::optional<ClusterRun> usable = ToClusterRun(run, normaliser))
+        {
+            runs.push_back(*std::move(usable));
+        }
+    };
+    for (const std::string& path : paths)
+    {
+#ifdef NC_HAVE_HDF5
+        if (ForEachShard(path, {options.split}, take))
+        {
+            continue;
+        }
+#endif
+        for (const std::string& folder : FindRuns({path}))
+        {
+            take(ReadRun(folder, Profile::VITALS, MOST_ROWS, labelled));
+        }
+    }
+    return runs;
+}
+
+/** Healthy runs alone would teach it that nothing is ever slow. */
+bool
+TrainsClusterNetwork(const Options& options, Known known, const StoredModel& model)
+{
+    const bool canLearn =
+        known == Known::LABELS || (known == Known::HEALTHY && !options.rehearsed.empty());
+    if (options.only != "cluster")
+    {
+        return canLearn && options.only.empty() && options.episodes.value == 0 &&
+               !options.fromScratch && !options.freezeEncoder && !model.cluster.empty();
+    }
+    if (!canLearn)
+    {
+        throw std::invalid_argument("--only=cluster: expected runs with labels, or healthy ones "
+                                    "and --rehearse");
+    }
+    if (model.config.Inputs() != FeatureNames(Profile::VITALS) ||
+        (model.cluster.empty() && !options.fromScratch))
+    {
+        throw std::invalid_argument("--only=cluster: expected a model with a cluster network, or "
+                                    "--from-scratch and one with all features of vitals");
+    }
+    return true;
+}
+
+/** Trains the model's cluster network, or a new one. @return what was done */
+std::string
+AdaptClusterNetwork(const Options& options, Known known, StoredModel& model)
+{
+    ClusterTraining training;
+    training.start = options.fromScratch ? std::vector<StoredTensor>() : model.cluster;
+    training.normaliser =
+        model.cluster.empty() ? model.normaliser : NormaliserOfCluster(model.cluster);
+    training.runs =
+        ReadClusterRuns(options, options.data, training.normaliser, known == Known::LABELS);
+    if (training.runs.empty() && options.only == "cluster")
+    {
+        throw std::invalid_argument("--only=cluster: expected runs with states.csv, which a run "
+                                    "writes with --observations --profile=vitals");
+    }
+    if (training.runs.empty())
+    {
+        return "kept its cluster network, since no run has states.csv and all features";
+    }
+    training.rehearsed = ReadClusterRuns(options, options.rehearsed, training.normaliser, false);
+    if (training.rehearsed.empty() && !options.rehearsed.empty())
+    {
+        throw std::invalid_argument("--rehearse: expected runs with all features of vitals");
+    }
+    training.rehearsalWeight = options.rehearsalWeight;
+    training.epochs = options.epochs.value;
+    training.learningRate = options.fromScratch ? options.learningRate.value_or(4e-3)
+                                                : options.learningRate.value_or(1e-3) / 4;
+    training.inputNoise = options.inputNoise;
+    training.seed = options.seed.value;
+    training.device = options.device;
+    PassProgress progress(options.quiet, "trained");
+    training.progress = [&](std::size_t step, std::size_t steps, double loss) {
+        progress.Show(step, steps, ", loss " + std::to_string(loss));
+    };
+    model.cluster = LoadBackend().TrainCluster(training);
+    return std::format("trained its cluster network on {} run(s)", training.runs.size());
+}
+
 /** Adapts the classifier, and writes the model. @return what was done */
 std::string
 AdaptToRuns(const Options& options,
+            Known known,
             const TrainingConfig& training,
             StoredModel model,
             std::ostream& out)
 {
-    const Known known = WhatIsKnown(options);
     if ((options.fromScratch || options.weightsOnly) && known != Known::LABELS)
     {
         const std::string option = options.fromScratch ? "--from-scratch" : "--weights-only";
@@ -352,10 +488,12 @@ CheckOutputs(const Options& options)
     files.Read({options.config});
     files.Read(options.heartbeats);
     files.Read(options.data, {".h5"});
+    files.Read(options.rehearsed, {".h5"});
     files.Write("out", options.out);
     // --out may update these.
     files.Read({ModelFileIn(options.model),
                 ModelFileIn(options.forecast),
+                ModelFileIn(options.cluster),
                 ModelFileIn(options.averageWith)});
     files.Write("card", options.card);
 }
@@ -381,13 +519,22 @@ AdaptDetector(int argc, char* argv[])
     RequireOption(!options.model.empty(), "model");
     RequireOption(!options.data.empty() || !options.heartbeats.empty() ||
                       !options.forecast.empty() || !options.averageWith.empty() ||
-                      !options.holds.empty(),
+                      !options.holds.empty() || !options.cluster.empty(),
                   "data");
     RequireOption(!options.out.empty(), "out");
     if (!options.holds.empty() && !options.data.empty())
     {
         throw std::invalid_argument(
             "--hold: expected no --data beside it, since holds belong to trained weights");
+    }
+    if (!options.only.empty() && options.only != "classifier" && options.only != "cluster")
+    {
+        throw std::invalid_argument("--only: expected classifier or cluster, not " + options.only);
+    }
+    if (!(options.rehearsalWeight > 0) || (options.fromScratch && !options.rehearsed.empty()))
+    {
+        throw std::invalid_argument(
+            "--rehearse: expected a --rehearsal-weight above 0, and no --from-scratch");
     }
     CheckOutputs(options);
     TrainingConfig training;
@@ -417,6 +564,10 @@ AdaptDetector(int argc, char* argv[])
         RequireForecast(model, options.forecast);
         done.push_back("took the forecast of " + options.forecast);
     }
+    if (!options.cluster.empty())
+    {
+        done.push_back(ReplaceClusterNetwork(options, model));
+    }
     if (!options.averageWith.empty())
     {
         AverageWeights(model, ReadModelFile(ModelFileIn(options.averageWith)));
@@ -439,13 +590,28 @@ AdaptDetector(int argc, char* argv[])
                 hold.substr(namesCause ? equals + 1 : 0));
         done.push_back("set the hold " + hold);
     }
-    if (options.data.empty())
+    const bool trainsClassifier = !options.data.empty() && options.only != "cluster";
+    const Known known =
+        trainsClassifier || options.known != "auto" ? WhatIsKnown(options) : Known::LABELS;
+    if (!options.data.empty() && TrainsClusterNetwork(options, known, model))
     {
-        out.Stream() << EncodeModelFile(model);
+        done.push_back(AdaptClusterNetwork(options, known, model));
+    }
+    else if (!options.rehearsed.empty())
+    {
+        throw std::invalid_argument("--rehearse: expected a cluster network that --data trains");
+    }
+    if (trainsClassifier && options.fromScratch)
+    {
+        model.cluster.clear(); // or the pretrained one would diagnose for the baseline
+    }
+    if (trainsClassifier)
+    {
+        done.push_back(AdaptToRuns(options, known, training, std::move(model), out.Stream()));
     }
     else
     {
-        done.push_back(AdaptToRuns(options, training, std::move(model), out.Stream()));
+        out.Stream() << EncodeModelFile(model);
     }
     out.Commit();
     if (!options.card.empty())

@@ -80,6 +80,7 @@ set(nc_headers
   model/environment/host/node-disk.h
   model/environment/host/node-service-queue.h
   model/detector/learning/neural-corpus.h
+  model/detector/learning/true-state.h
   model/detector/diagnosis/incident.h
   model/detector/neural/batch-scorer.h
   model/detector/neural/calibration.h

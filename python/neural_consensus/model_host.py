@@ -134,6 +134,7 @@ def describe(model: Any) -> Dict[str, Any]:
     return {"features": list(map(str, features)), "window": window, "ticks": 1 if state_size else window,
             "timeout": float(timeout), "state_size": state_size, "asks": asks,
             "is_central": bool({"observers", "peers"} & set(asks)),
+            "diagnoses_like": str(getattr(model, "diagnoses_like", "")),
             "reports_like": str(getattr(model, "reports_like", "")),
             "holds_s": [[str(cause), str(hold_s)] for cause, hold_s in holds.items()]}
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""The classifier of a model file as a module of PyTorch (doc/how-to/own-model.md):
+"""The classifier and the cluster network of a model file as a module of PyTorch (doc/how-to/own-model.md):
 
     network = neural_consensus.pytorch.load("neural")
     ...
@@ -20,19 +20,21 @@ import torch
 from torch import Tensor, nn
 
 from neural_consensus import model_file, programs
+from neural_consensus.pytorch_cluster import CLIP, ClusterNetwork
 
 __all__ = ["Classifier", "load"]
 
 PRETRAINED = {"neural": "models/vitals.ncm", "lstm": "models/lstm-vitals.ncm"}
-CLIP = 8  # of a normalised feature
 # A file names the two halves of the GRU as if they were linear layers.
 NAMES = {"gates.weight": "gru.weight_ih_l0", "gates.bias": "gru.bias_ih_l0",
          "recurrence.weight": "gru.weight_hh_l0", "recurrence.bias": "gru.bias_hh_l0"}
+NAMES |= {f"cluster.{stored}": f"cluster.{name}" for stored, name in NAMES.items()}
 
 
 class Classifier(nn.Module):
     """Takes raw features [pairs, ticks, features], with the oldest tick first, or those of a single tick.
-    Its attributes `features`, `window`, `state_size` and `reports_like` are those of a model in Python."""
+    Its attributes `features`, `window`, `state_size`, `reports_like` and `diagnoses_like` are those of a
+    model in Python. `cluster` is the file's cluster network, or None."""
 
     state_size = 0
     mean: Tensor
@@ -44,7 +46,10 @@ class Classifier(nn.Module):
         self._content, header = content, model_file.header_of(content)
         self.features: list[str] = header["features"]
         self.window: int = header["config"]["window"]
-        self.reports_like = str(path.absolute())
+        self.reports_like = self.diagnoses_like = str(path.absolute())
+        shapes = {each["name"]: each["shape"] for each in header["tensors"]}
+        encoder = shapes.get("cluster.encoder.weight")
+        self.cluster = ClusterNetwork(*reversed(encoder)) if encoder else None
         for name, values in {**header["normaliser"], "offsets": header["class_offsets"]}.items():
             self.register_buffer(name, torch.tensor(values, dtype=torch.float32), persistent=False)
         sizes = [encoded_size, *header["config"]["classifier"]]

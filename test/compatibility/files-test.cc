@@ -99,7 +99,8 @@ TEST_F(OlderFiles, AModelOfEachVersionDetectsACrash)
                                                   {7, "models/version-7.ncm"},
                                                   {8, "models/version-8.ncm"},
                                                   {9, "files-2027-01-05/model.ncm"},
-                                                  {10, "models/version-10.ncm"}};
+                                                  {10, "models/version-10.ncm"},
+                                                  {11, "models/version-11.ncm"}};
     for (const auto& [version, name] : models)
     {
         SCOPED_TRACE(name);

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Lets a new and a shipped model meet the same faults. The runs judge their incidents."""
 
+import math
 import shutil
 import sys
 from collections.abc import Iterator, Mapping
@@ -13,6 +14,7 @@ from neural_consensus.compare import cases
 from neural_consensus.compare.comparison import Comparison
 from neural_consensus.compare.engine import Engine
 from neural_consensus.compare.runs import NO_ANOMALY_SCORES, observing
+from neural_consensus.compare.scoring.diagnoses import RIGHT
 from neural_consensus.compare.scoring.incidents import false_seconds, faults_in, rows_of, spells_of
 from neural_consensus.sweep.runner import Job, Runner
 from neural_consensus.texts import labels_of
@@ -22,12 +24,21 @@ from workflow.shared.programs import PROGRAMS
 
 COLUMNS = ["group", "case", "seed", "side", "figure", "part", "whole"]
 KEEP_INCIDENTS = ["sh", "-c", 'cp "$0/incidents.csv" "$0/incident-spells.csv" "$0/faults.csv" "$1"']
+TRACE_OF_A_LIE_S = 12  # the features remember one for 10 s
 
 Sides = Mapping[str, str]  # for `new` and `shipped`, the text of --detector
 
 
 def named_in(rows: pd.DataFrame) -> set[int]:
     return faults_in(rows[rows.outcome == "right"])
+
+
+def honest_accused(spells: pd.DataFrame, faults: pd.DataFrame) -> int:
+    """How many spells call a server byzantine that had not lied during them, or just before."""
+    lies = faults[faults.kind.str.startswith("byzantine")].fillna({"end_s": math.inf})
+    return sum(not ((lies.target == spell.target) & (lies.start_s <= spell.end_s)
+                    & (spell.start_s <= lies.end_s + TRACE_OF_A_LIE_S)).any()
+               for spell in spells[spells["class"] == "byzantine"].itertuples())
 
 
 def figures_in(run: Path, label: str, trial: Trial) -> Iterator[tuple[str, float, float]]:
@@ -39,6 +50,7 @@ def figures_in(run: Path, label: str, trial: Trial) -> Iterator[tuple[str, float
     is_liar = trial.case.name.startswith("byzantine")
     accuses = (incidents["class"] == "byzantine").any()
     yield "liar_found" if is_liar else "accused", int(accuses), 1
+    yield "not_right", (~spells.outcome.isin(RIGHT)).sum(), len(spells)
     yield "baseless", spells.baseless.sum(), trial.hours or 1
     yield "incidents", len(spells), trial.hours or 1
     yield "slowness", spells["class"].isin(["slow", "pre-failure"]).sum(), trial.hours or 1
@@ -46,7 +58,9 @@ def figures_in(run: Path, label: str, trial: Trial) -> Iterator[tuple[str, float
     yield "faults_named", len(named), len(faults_in(rows))
     yield "named", int(is_named), 1
     yield "named_to_the_end", int(is_named and len(incidents) == len(rows)), 1
-    faults = pd.read_csv(run / "faults.csv").rename(lambda row: row + 1).loc[sorted(faults_in(rows))]
+    injected = pd.read_csv(run / "faults.csv", dtype={"target": str}).rename(lambda row: row + 1)
+    yield "honest_accused", honest_accused(spells, injected), trial.hours or 1
+    faults = injected.loc[sorted(faults_in(rows))]
     for kind, own in faults.groupby("kind"):
         yield f"kind {kind}", own.index.isin(named).sum(), len(own)
 

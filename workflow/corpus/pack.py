@@ -173,6 +173,16 @@ def pack_suspicions(shard, folder):
     shard.add("suspicions/level", suspicions["level"], np.float64)
 
 
+def pack_states(shard: ShardWriter, folder: Path) -> None:
+    states = read(folder / "states.csv")
+    for name in ("start_ns", "end_ns"):
+        shard.add(f"states/{name}", states[name], np.int64)
+    for name in ("server", "peer"):
+        shard.add(f"states/{name}", states[name], np.uint16)
+    for name in ("state", "origin"):
+        shard.add_names(f"states/{name}", states[name].tolist())
+
+
 def pack(folder, path, attributes, thinning):
     """Writes the shard of a run; its bytes follow from the run, the attributes and the factor."""
     folder = Path(folder)
@@ -201,5 +211,7 @@ def pack(folder, path, attributes, thinning):
         pack_suspicions(shard, folder)
         if (folder / "heartbeats.csv").exists():
             pack_heartbeats(shard, folder)
+        if (folder / "states.csv").exists():  # older runs lack it
+            pack_states(shard, folder)
         if (folder / "observations.csv").exists():
             pack_rows(shard, folder, faults, servers, thinning, attributes["seed"], attributes.get("observers"))

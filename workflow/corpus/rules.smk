@@ -15,6 +15,7 @@ CORPORA = sizes_of(config, "corpus")
 for corpus in ("corpus_varied", "corpus_more"):
     CORPORA[corpus] = numbers_in(overlaid(config["corpus"], config[corpus]))
 CORPORA["corpus_varied"]["generator"] = GENERATOR
+CORPORA["corpus_clusters"] = numbers_in(overlaid(CORPORA["corpus_varied"], config["corpus_clusters"]))
 CORPUS_RUNS = {
     corpus: {run["name"]: run for run in corpus_plan.runs_of(settings)}
     for corpus, settings in CORPORA.items()
@@ -68,6 +69,11 @@ rule corpus_more:
 rule corpus_varied:
     input:
         results_of_corpus("corpus_varied"),
+
+
+rule corpus_clusters:
+    input:
+        results_of_corpus("corpus_clusters"),
 
 
 rule corpus_shard:

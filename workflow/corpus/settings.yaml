@@ -3,7 +3,7 @@
 #   scripts/workflow.sh corpus --config corpus='{"scale": 0.05, "families": ["lan", "wan"]}'
 
 corpus:
-  version: 14         # of this configuration: raise it whenever a corpus made by it would change
+  version: 15         # of this configuration: raise it whenever a corpus made by it would change
   scale: 1            # multiplies the numbers of runs; each split of a family keeps one at least
   families: all       # or a list of names from the catalogue below
   first_seed: 30000000 # added to all seeds
@@ -414,6 +414,77 @@ corpus_varied:
       topologies: *wired
       share: 0.9
       generator: {<<: *healthy, conditions: {"ns3::HostVitals::Noise": {share: 1, values: [2..4]}}}
+
+# What the cluster network is trained on: corpus_varied with these changes. It keeps the rows of all observers,
+# so its clusters are smaller, and it leaves out most of what needs the slow IP stack.
+corpus_clusters:
+  first_seed: 60000000
+  families: [lan, multi-az, wan, internet, starlink, lte, lte-driving, shifting, anything, bottleneck, thin-links,
+             busy-links, busy-processors, slow-heartbeats, no-protocol, light-loss, worn-disks, slow-leaks,
+             three-servers, slow-disks, idle-disks, liars-in-turn, twin-leaders, dense-faults, healthy,
+             dense-on-radios, healthy-radios, dense-in-queues, healthy-pauses, noisy-disks, healthy-noise,
+             slow-paths, larger-clusters, lying-validators]
+  observers: 0 # all
+  generator:
+    servers: [3, 3, 3, 4, 4, 4, 5, 5, 5, 5, 5, 5]
+    request_rates: [20, 20, 1..60]
+    conditions: {error-model: {share: 0}, transport: {share: 0}}
+  long: {share: 0.05}
+  parts:
+    faults:
+      options: --observations --profile=vitals --detector=fixed-timeout --incidents # for the congestion
+      runs: {train: 20, validation: 0}
+  catalogue:
+    lan: {share: 1.2}
+    wan: {share: 1}
+    multi-az: {share: 0.6}
+    lte-driving: {share: 0.8}
+    shifting: {share: 1}
+    anything: {share: 0.4}
+    slow-heartbeats: {share: 0.6}
+    liars-in-turn: {share: 0.8}
+    dense-faults: {share: 3.5}
+    dense-on-radios: {share: 2.2}
+    healthy-radios: {share: 1.5}
+    healthy-noise: {share: 0.6}
+    healthy-pauses: {share: 0.5}
+    # Slow paths that are no server's own link.
+    slow-paths:
+      number: 40
+      drawn: true
+      topologies: *simulated
+      share: 0.8
+      generator:
+        <<: *few_others
+        servers: [4, 5, 5, 5, 6]
+        kinds: {slow-link: 1, omission: 1.5}
+        fault_keys:
+          slow-link: [["groups={groups}", "groups={groups}", "cut={links}"], ["delay=5..300ms"]]
+          omission: [["groups={groups}", "groups={groups}", "cut={links}"], ["loss=0.08..0.6"]]
+        gaps_s: [18..30]
+        lengths_s: [4..30]
+    larger-clusters:
+      number: 41
+      drawn: true
+      topologies: *simulated
+      share: 0.5
+      run_s: 120
+      generator: {<<: *dense, servers: [7, 7, 7, 12, 20], warm_ups_s: [10..100], request_rates: [5..20]}
+    # A validator's rounds begin anew at each height, which must not look like a lie.
+    lying-validators:
+      number: 42
+      drawn: true
+      topologies: [lan, wan, internet]
+      share: 0.3
+      run_s: 120
+      generator:
+        <<: *few_others
+        protocols: [tendermint]
+        servers: [4, 4, 5]
+        warm_ups_s: [0, 10..100]
+        kinds: {byzantine-lying: 1, byzantine-equivocating: 2, byzantine-twin: 0.5}
+        gaps_s: [18..30]
+        lengths_s: [2..20]
 
 # More runs to learn from, as those of the corpus but for their seeds.
 corpus_more:

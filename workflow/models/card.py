@@ -3,6 +3,7 @@
 import hashlib
 import json
 from pathlib import Path
+from typing import Any
 
 from neural_consensus.model_file import header_of
 from workflow.models import recipes
@@ -24,6 +25,11 @@ def scores_of(part):
     return [sum(five) / len(five) if five else None, *(entry["f1"] for entry in classes.values())]
 
 
+def cluster_row(name: str, recipe: dict[str, Any]) -> list[str]:
+    return [f"| cluster network | `adapt-detector --only=cluster --from-scratch {recipe['training']}`, on the runs of"
+            f" `{recipe['corpus']}` |"] * (name in recipe["of"])
+
+
 def card(model, scores, profile, settings, version):
     header = header_of(model)
     classes = list(scores["identifiable"]["window"]["classes"])
@@ -43,6 +49,7 @@ def card(model, scores, profile, settings, version):
         f"| trained on | the training runs of {named(corpora)}, configuration {version}.{radios} |",
         f"| by | `train-detector {training}`, seed {header['seed']}, best epoch {header['best_epoch']} |",
         f"| report rules | fitted to the validation runs{but} |",
+        *cluster_row(profile, settings["cluster"]),
         f"| forecast | {settings['forecast']['recipe']}{' This classifier raises the suspicions in its place.' * (profile == 'lstm')} |",
         f"| SHA-256 | `{hashlib.sha256(model).hexdigest()}` |",
         "",

@@ -1,5 +1,5 @@
 # The detectors that the project ships: scripts/workflow.sh models
-# Trains the two default models, writes their cards, and ends with the acceptance table.
+# Trains the two default models and their cluster network, writes their cards, and ends with the acceptance table.
 # older_models trains the frozen ones, and models_smoke all five on the small corpus.
 
 import json
@@ -48,6 +48,7 @@ rule models:
 rule data_of_models:
     input:
         [shards_of(corpus, **WITH_FAULTS) for corpus in recipes.corpora_of(MODELS["models"], "vitals")],
+        shards_of(MODELS["models"]["cluster"]["corpus"], **WITH_FAULTS),
 
 
 rule older_models:
@@ -75,7 +76,7 @@ rule train_model:
         rules="results/{models}/{shipped}/chosen-rules.json",
         shards=lambda wildcards: [shard for corpus in corpora_of_model(wildcards) for shard in shards_of(corpus, **WITH_FAULTS)],
     output:
-        model="results/{models}/{shipped}.ncm",
+        model="results/{models}/{shipped}/classifier.ncm",
         history="results/{models}/{shipped}.csv",
     params:
         build=BUILD,
@@ -90,6 +91,44 @@ rule train_model:
     shell:
         "{PROGRAMS}/train-detector {params.training} {params.data} --device={DEVICE}"
         " --out={output.model} --history={output.history}"
+
+
+# It takes only the scaling of its inputs from the classifier.
+rule train_cluster_network:
+    input:
+        model="results/{models}/vitals/classifier.ncm",
+        shards=lambda wildcards: shards_of(MODELS[wildcards.models]["cluster"]["corpus"], **WITH_FAULTS),
+    output:
+        model="results/{models}/cluster-network.ncm",
+    params:
+        build=BUILD,
+        training=lambda wildcards: MODELS[wildcards.models]["cluster"]["training"],
+        data=shards_as_data,
+    resources:
+        mem_mb=memory.of_rows,
+        **({"slurm_extra": "--gpus=1"} if DEVICE == "cuda" else {}),
+    message:
+        "Training {output.model}"
+    shell:
+        "{PROGRAMS}/adapt-detector --model={input.model} --only=cluster --from-scratch {params.training}"
+        " {params.data} --device={DEVICE} --out={output.model}"
+
+
+def cluster_network_of(wildcards):
+    is_wanted = wildcards.shipped in MODELS[wildcards.models]["cluster"]["of"]
+    return [f"results/{wildcards.models}/cluster-network.ncm"] * is_wanted
+
+
+rule join_model:
+    input:
+        classifier="results/{models}/{shipped}/classifier.ncm",
+        cluster=cluster_network_of,
+    output:
+        model="results/{models}/{shipped}.ncm",
+    params:
+        cluster=lambda wildcards, input: "".join(input.cluster) or "none",
+    shell:
+        "{PROGRAMS}/adapt-detector --model={input.classifier} --cluster={params.cluster} --out={output.model}"
 
 
 rule score_model:

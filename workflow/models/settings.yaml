@@ -13,6 +13,11 @@ models:
   training: --type=streaming --observers=2 --epochs=8 --learning-rate=0.002 --weight-decay=0.05
   lstm: --type=lstm-autoencoder --epochs=40 --windows-per-epoch=100000 --batch-size=128 --learning-rate=0.002
     --schedule-patience=2 --patience=20 --balanced=1
+  # The cluster network that these models share, with the options of adapt-detector.
+  cluster:
+    of: [vitals, lstm-vitals]
+    corpus: corpus_clusters
+    training: --epochs=22 --input-noise=0.05
   # These replace the fitted rules of their classes. The fit scores single observers tick by tick. These rules
   # were chosen by the incidents of whole runs, on the networks of the acceptance, but with other seeds.
   chosen_rules:
@@ -31,8 +36,8 @@ models:
 
   # A frozen model comes from that earlier version of the corpora. The target older_models trains it on today's.
   shipped:
-    vitals: {sha256: 4f2408ff98d322907657916fb9cf20749c68ef3a6cbb66d32fafc8c8e6349f19}
-    lstm-vitals: {sha256: a51e15a4cb6b41dda4dad6e41415d67e6101e2cee26e829e097eed2d27a9d333}
+    vitals: {sha256: 9e6dd70d8b50366a0a18c9762354c095ea2bcc19726d7f16d237bfccaf479b95}
+    lstm-vitals: {sha256: cd6dbb351fc7a58d9cb5d55b5b4b7af174fc6835ced54bec976d5d8bf8ab2a88}
     core: {sha256: 07dd0990e205748e4ff5c4edc8e97a301bf1a3255102ef44b848b37850175947, frozen: 5}
     witness: {sha256: 81778d7c9fcd43810521f7c30193922a882f28e90351beb35ed240dd7685c963, frozen: 5}
     lstm: {sha256: 5b775cb8caa861ff62434d21cbd256e5f8faff298177b1a819a086ef8221b08d, frozen: 7}
@@ -50,6 +55,7 @@ models:
 
 models_smoke:
   corpora: [corpus_smoke]
+  cluster: {corpus: corpus_smoke, training: --epochs=2}
   training: --type=streaming --epochs=1 --hidden=8
   lstm: --type=lstm-autoencoder --epochs=2 --windows-per-epoch=1000 --hidden=8
   vitals: --profile=vitals --causes=1 --all-windows=1 --type=streaming --epochs=1 --hidden=8

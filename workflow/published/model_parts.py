@@ -15,7 +15,7 @@ def short_hash(content: bytes) -> str:
 
 
 def hashes_of(model: bytes) -> dict[str, str]:
-    """The classifier includes its scaling and its report rules."""
+    """The classifier includes its scaling, its report rules and the cluster network."""
     header, tensors = header_of(model), tensors_of(model)
     forecast = header["tensors"].pop()
     if forecast["name"] != "forecast":

@@ -32,7 +32,8 @@ def keep_labelled(run: Path, place: Path, most: int) -> None:
         labels.readline()
         pairs = set(map(pair_in, labels))
     kept = chosen(pairs, most)
-    shutil.move(run / "faults.csv", place / "faults.csv")
+    for name in ("faults.csv", "states.csv"):
+        shutil.move(run / name, place / name)
     for name in LABELLED:
         if len(pairs) <= most:
             shutil.move(run / name, place / name)

@@ -94,13 +94,6 @@ class Timeline
         return *this;
     }
 
-    /** Messages wait 50 ms for the processors of the senders. */
-    Timeline& Overload(const Stretch& stretch)
-    {
-        m_overloaded.push_back(stretch);
-        return Delay(stretch);
-    }
-
     /** @return for each event its second, the number of its incident, its change and its words */
     std::vector<std::string> Events() const
     {
@@ -161,7 +154,6 @@ class Timeline
                 !AnyHas(m_stopped, now, path.Reversed()))
             {
                 SignOfLife sign{now, Kind::GOT_HEARTBEAT, path.to, path.from};
-                sign.waited = AnyHas(m_overloaded, now, path.Reversed()) ? 50ms : 0ms;
                 contacts.Take(sign);
                 sign.kind = Kind::GOT_REPLY;
                 const bool isDelayed =
@@ -199,7 +191,6 @@ class Timeline
     std::vector<Stretch> m_cut;
     std::vector<Stretch> m_lossy;
     std::vector<Stretch> m_delayed;
-    std::vector<Stretch> m_overloaded;
 };
 
 using Lines = std::vector<std::string>;
@@ -330,11 +321,11 @@ TEST(IncidentMerge, AFewLostHeartbeatsAreNoPartOfACut)
               Lines({"6.4 #1 opened 2, 3 do not hear 1", "10 #1 closed 2, 3 do not hear 1"}));
 }
 
-TEST(IncidentMerge, OneObserverNeedsTwoSecondsForALinkOrALie)
+TEST(IncidentMerge, OneObserverNeedsAWhileForALinkOrALie)
 {
     EXPECT_EQ(Timeline().Report({2, 3, "2", "1"}, SLOW_LINK).Events(), Lines());
     EXPECT_EQ(Timeline().Report({2, 5, "2", "1"}, SLOW_LINK).Events(),
-              Lines({"4 #1 opened link 1-2 slow", "7.1 #1 closed link 1-2 slow"}));
+              Lines({"3.5 #1 opened link 1-2 slow", "7.3 #1 closed link 1-2 slow"}));
     EXPECT_EQ(Timeline().Report({2, 8, "2", "1"}, SLOW_DISK).Events(), Lines());
     EXPECT_EQ(Timeline().Report({2, 3, "2", "1"}, LYING).Events(), Lines());
     EXPECT_EQ(Timeline().Report({2, 5, "2", "1"}, LYING).Events(),
@@ -344,23 +335,24 @@ TEST(IncidentMerge, OneObserverNeedsTwoSecondsForALinkOrALie)
 TEST(IncidentMerge, OneObserverDoesNotSufficeForALinkThatLosesNoMoreThanTheOthers)
 {
     Timeline alone = Timeline().Report({8, 12, "2", "1"}, SLOW_LINK);
-    EXPECT_EQ(alone.Lose({0, 60, "12", "12"}).Events().at(0), "10 #1 opened link 1-2 slow");
+    EXPECT_EQ(alone.Lose({0, 60, "12", "12"}).Events().at(0), "9.5 #1 opened link 1-2 slow");
     EXPECT_EQ(alone.Lose({0, 60, "12345"}).Events(), Lines());
 }
 
-TEST(IncidentMerge, SlownessTakesHalfOfTheRunningObserversOrBothEndsOfALink)
+TEST(IncidentMerge, SlownessTakesMostOfTheRunningObserversOrBothEndsOfALink)
 {
     EXPECT_EQ(Timeline().Report({2, 8, "2345", "1"}, SLOW).Events(), Lines());
-    EXPECT_EQ(Timeline().Report({2, 60, "3", "12"}, SLOW_DISK).Events(),
-              Lines({"2.4 #1 opened 3 slow: disk"}));
+    EXPECT_EQ(Timeline().Report({2, 60, "3", "12"}, SLOW_DISK).Events(), Lines());
+    EXPECT_EQ(Timeline().Report({2, 60, "3", "124"}, SLOW_DISK).Events(),
+              Lines({"2.7 #1 opened 3 slow: disk"}));
     EXPECT_EQ(Timeline().Crash({1, 60, "2"}).Report({5, 60, "3", "12"}, SLOW).Events(), Lines());
     EXPECT_EQ(Timeline().Report({2, 60, "12", "12"}, SLOW).Events(),
-              Lines({"4 #1 opened link 1-2 slow"}));
+              Lines({"3.5 #1 opened link 1-2 slow"}));
 }
 
 TEST(IncidentMerge, ABottleneckIsOneIncidentThatKeepsItsNumber)
 {
-    for (const Finding& finding : {SLOW_LINK, SLOW, SLOW_PROCESSOR})
+    for (const Finding& finding : {SLOW_LINK, SLOW})
     {
         Timeline timeline;
         for (const double from : {5, 35})
@@ -369,32 +361,55 @@ TEST(IncidentMerge, ABottleneckIsOneIncidentThatKeepsItsNumber)
                 .Report({from + 1, from + 5, "135", "24"}, finding);
         }
         EXPECT_EQ(timeline.Events(),
-                  Lines({"8 #1 opened paths between 1, 3, 5 and 2, 4 slow",
-                         "12.1 #1 closed paths between 1, 3, 5 and 2, 4 slow",
-                         "38 #1 opened paths between 1, 3, 5 and 2, 4 slow (2 times)",
-                         "42.1 #1 closed paths between 1, 3, 5 and 2, 4 slow (2 times)"}));
+                  Lines({"7.5 #1 opened paths between 1, 3, 5 and 2, 4 slow",
+                         "12.3 #1 closed paths between 1, 3, 5 and 2, 4 slow",
+                         "37.5 #1 opened paths between 1, 3, 5 and 2, 4 slow (2 times)",
+                         "42.3 #1 closed paths between 1, 3, 5 and 2, 4 slow (2 times)"}));
     }
 }
 
 TEST(IncidentMerge, AServersLinkIsBlamedOnlyIfAllOfItsPathsAreSlow)
 {
-    const Timeline reported = Timeline().Report({6, 60, "3", "12"}, SLOW_LINK);
+    const Timeline reported = Timeline().Report({6, 60, "3", "124"}, SLOW_LINK);
     EXPECT_EQ(Timeline(reported).Delay({5, 60, "3"}).Events(),
-              Lines({"6.4 #1 opened 3 slow: link"}));
-    EXPECT_EQ(Timeline(reported).Delay({5, 60, "3", "12"}).Events(),
-              Lines({"8 #1 opened link 1-3 slow", "8 #2 opened link 2-3 slow"}));
+              Lines({"6.7 #1 opened 3 slow: link"}));
+    EXPECT_EQ(Timeline(reported).Delay({5, 60, "3", "124"}).Events(),
+              Lines({"7.5 #1 opened links 1-3, 2-3, 3-4 slow"}));
 }
 
-TEST(IncidentMerge, AProcessorIsBlamedOnlyIfMessagesWaitForIt)
+TEST(IncidentMerge, LinksThatAreSlowTogetherAreOneIncidentIfTheyTouch)
 {
-    const Timeline reported = Timeline().Report({6, 60, "3"}, SLOW_PROCESSOR);
-    EXPECT_EQ(Timeline(reported).Overload({5, 60, "3"}).Events(),
-              Lines({"6.4 #1 opened 3 slow: processor"}));
-    EXPECT_EQ(Timeline(reported).Delay({5, 60, "3"}).Events(),
-              Lines({"6.4 #1 opened 3 slow: link"}));
-    EXPECT_EQ(
-        Timeline().Delay({5, 60, "3", "1"}).Report({6, 60, "3", "1"}, SLOW_PROCESSOR).Events(),
-        Lines());
+    const Timeline one = Timeline().Report({2, 60, "12", "12"}, SLOW);
+    EXPECT_EQ(Timeline(one).Report({3, 60, "13", "13"}, SLOW).Events().back().substr(4),
+              "#1 changed links 1-2, 1-3 slow");
+    EXPECT_EQ(Timeline(one).Report({3, 60, "34", "34"}, SLOW).Events().back(),
+              "4.5 #2 opened link 3-4 slow");
+    EXPECT_EQ(Timeline(one).Report({20, 60, "13", "13"}, SLOW).Events().back(),
+              "21.5 #2 opened link 1-3 slow");
+}
+
+TEST(IncidentMerge, AShortSilenceIsPartOfTheSlownessThatExplainsIt)
+{
+    const auto paused = [](Finding finding, double until) {
+        return Timeline()
+            .Report({2, 60, "3"}, finding)
+            .Pause({10, until, "3"})
+            .Report({10.3, until, "3"}, MISSING)
+            .Events()
+            .size();
+    };
+    EXPECT_LT(paused(SLOW_PROCESSOR, 11.5), paused(SLOW_DISK, 11.5));
+    EXPECT_EQ(paused(SLOW_PROCESSOR, 15), paused(SLOW_DISK, 15));
+    const auto cut = [](Finding finding, double until) {
+        return Timeline()
+            .Report({2, 60, "3"}, finding)
+            .CutPaths({10, until, "3", "1"})
+            .Report({10.3, until, "3", "1"}, MISSING)
+            .Events()
+            .size();
+    };
+    EXPECT_LT(cut(SLOW_LINK, 11.5), cut(SLOW_DISK, 11.5));
+    EXPECT_EQ(cut(SLOW_LINK, 15), cut(SLOW_DISK, 15));
 }
 
 TEST(IncidentMerge, ASlowLinkThatComesBackKeepsItsNumber)
@@ -407,7 +422,7 @@ TEST(IncidentMerge, ASlowLinkThatComesBackKeepsItsNumber)
                   .Report({40, 60, "12", "12"}, SLOW)
                   .Events()
                   .back(),
-              "42 #1 opened link 1-2 slow (2 times)");
+              "41.5 #1 opened link 1-2 slow (2 times)");
 }
 
 TEST(IncidentMerge, ShortBreaksAreBridgedAndFlickersDropped)
@@ -417,7 +432,7 @@ TEST(IncidentMerge, ShortBreaksAreBridgedAndFlickersDropped)
                   .Report({5, 8, "3"}, SLOW)
                   .Report({15, 15.2, "3"}, SLOW)
                   .Events(),
-              Lines({"2.4 #1 opened 3 slow", "10.1 #1 closed 3 slow"}));
+              Lines({"2.4 #1 opened 3 slow", "10.3 #1 closed 3 slow"}));
 }
 
 TEST(IncidentMerge, OnlyALastingChangeOfTheCauseIsANewIncident)
@@ -427,12 +442,8 @@ TEST(IncidentMerge, OnlyALastingChangeOfTheCauseIsANewIncident)
               Lines({"2.4 #1 opened 3 slow: disk"}));
     EXPECT_EQ(Timeline(disk).Report({6, 60, "3"}, SLOW_MEMORY).Events(),
               Lines({"2.4 #1 opened 3 slow: disk",
-                     "8 #2 opened 3 slow: memory",
-                     "8.1 #1 closed 3 slow: disk"}));
-    EXPECT_EQ(Timeline(disk).Report({3, 60, "3"}, SLOW_MEMORY).Events(),
-              Lines({"2.4 #1 opened 3 slow: disk", "4.1 #1 changed 3 slow: memory"}));
-    EXPECT_EQ(Timeline(disk).Report({3, 60, "3"}, SLOW_LINK).Events(),
-              Lines({"2.4 #1 opened 3 slow: disk", "4.1 #1 changed 3 slow: link"}));
+                     "7.3 #2 opened 3 slow: memory",
+                     "9.3 #1 closed 3 slow: disk"}));
 }
 
 TEST(IncidentMerge, ACauseKeepsItsIncidentUntilTheServerHasRecovered)
@@ -442,12 +453,6 @@ TEST(IncidentMerge, ACauseKeepsItsIncidentUntilTheServerHasRecovered)
               "24.4 #1 opened 3 slow: disk");
     EXPECT_EQ(Timeline(first).Report({26, 60, "3"}, SLOW_DISK).Events().back(),
               "26.4 #2 opened 3 slow: disk");
-    EXPECT_EQ(Timeline(first)
-                  .Report({10, 40, "3"}, SLOW_LINK)
-                  .Report({45, 60, "3"}, SLOW_DISK)
-                  .Events()
-                  .back(),
-              "45.4 #1 opened 3 slow: disk");
     EXPECT_EQ(Timeline(first).Crash({15, 16, "3"}).Report({20, 60, "3"}, SLOW_DISK).Events().back(),
               "20.4 #3 opened 3 slow: disk");
 }
@@ -456,34 +461,8 @@ TEST(IncidentMerge, AWarningEndsTheSlownessBeforeIt)
 {
     EXPECT_EQ(Timeline().Report({2, 6, "1"}, SLOW_MEMORY).Report({6, 60, "1"}, NO_MEMORY).Events(),
               Lines({"2.4 #1 opened 1 slow: memory",
-                     "6.4 #1 closed 1 slow: memory",
-                     "6.4 #2 opened 1 about to crash: memory"}));
-}
-
-TEST(IncidentMerge, CausesThatTakeTurnsStayOpenTogether)
-{
-    Timeline timeline = Timeline().Report({2, 50, "3"}, SLOW_LINK);
-    for (const double from : {10, 20, 30, 40})
-    {
-        timeline.Report({from, from + 5, "3"}, SLOW_DISK);
-    }
-    EXPECT_EQ(timeline.Events(),
-              Lines({"2.4 #1 opened 3 slow: link",
-                     "12 #2 opened 3 slow: disk",
-                     "12.1 #1 closed 3 slow: link",
-                     "17 #1 opened 3 slow: link",
-                     "52.1 #2 closed 3 slow: disk",
-                     "52.1 #1 closed 3 slow: link"}));
-}
-
-TEST(IncidentMerge, ACauseThatComesBackAfterAHealthyTimeKeepsNoOtherOpen)
-{
-    const Lines events = Timeline()
-                             .Report({2, 6, "3"}, SLOW_DISK)
-                             .Report({12, 30, "3"}, SLOW_LINK)
-                             .Report({30, 60, "3"}, SLOW_DISK)
-                             .Events();
-    EXPECT_EQ(events.back(), "32.1 #2 closed 3 slow: link");
+                     "6.5 #1 closed 1 slow: memory",
+                     "6.5 #2 opened 1 about to crash: memory"}));
 }
 
 TEST(IncidentMerge, TheTimeLeftIsThatOfAStraightLineAndIsRenewedWhenItDiffersMuch)

@@ -113,7 +113,7 @@ TEST(NeuralModelFile, BeginsWithItsMagicAndVersion)
 {
     const std::string bytes = EncodeModelFile(Example());
     EXPECT_EQ(bytes.substr(0, 11), "NCMODEL\r\n\x1a\n");
-    EXPECT_EQ(bytes[11], 10);
+    EXPECT_EQ(bytes[11], 11);
 }
 
 TEST(NeuralModelFile, IsRefusedWhereItIsTruncatedAtAnyByte)
@@ -162,7 +162,7 @@ TEST(NeuralModelFile, SaysWhichVersionItExpects)
 {
     std::string bytes = EncodeModelFile(Example());
     bytes[11] = '\x01';
-    EXPECT_NE(DecodeError(bytes).find("version 1, expected 3 to 10"), std::string::npos);
+    EXPECT_NE(DecodeError(bytes).find("version 1, expected 3 to 11"), std::string::npos);
 }
 
 TEST(NeuralModelFile, SaysThatAForeignFileIsNoModel)

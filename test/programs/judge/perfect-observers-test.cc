@@ -215,7 +215,7 @@ TEST(PerfectObservers, TellIncidentsAsAnOperatorWould)
         {"minority-crash@10s+20s:count=4 host-crash@10s+20s:node=random host-crash@20s:node=3",
          "10-30 all servers down. 10-60 3 crashed. "},
         {"slow-cpu@10s+10s:node=2 disk-stall@20s+30s:node=2",
-         "10-20 2 slow: processor. 20-50 2 slow: disk. "},
+         "10-21 2 slow: processor. 21-50 2 slow: disk. "},
     };
     for (const auto& [plan, expected] : cases)
     {

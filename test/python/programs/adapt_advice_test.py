@@ -4,11 +4,11 @@
 import itertools
 import os
 import shlex
-import shutil
+import subprocess
 import unittest
 
 from neural_consensus.adapt import options
-from simulating import ROOT, Runs
+from simulating import PROGRAMS, Runs
 
 ROUTES = ["--nodes=3", "--topology=routes.csv"]
 
@@ -30,7 +30,8 @@ class Advice(Runs):
 
     def test_the_command_has_the_deployment_and_nothing_of_the_single_run(self):
         model = self.place / "my model.ncm"
-        shutil.copy(ROOT / "models/vitals.ncm", model)
+        subprocess.run([PROGRAMS / "adapt-detector", "--model=neural", "--cluster=none", f"--out={model}"],
+                       check=True, capture_output=True)
         line = self.last_line(*ROUTES, f"--detector=phi-gaussian,neural:model={model},mistakes=5",
                               "--seed=2", "--fault=host-crash@108s", "--heartbeat-trace", "--out=run")
         tool, command, *words = shlex.split(line)

@@ -17,6 +17,18 @@ class Blaming:
         blamed = (0, 9, 13, 17) if 120 < self.calls < 180 else ()
         return [[0, 0, 0, 0, 0, 1] if pair in blamed else [1, 0, 0, 0, 0, 0] for pair in range(len(rows))]
 """
+# It blames the link of a server for 6 s, from a time of the run after the warm-up.
+BLAMING_LINK = """
+class Blaming:
+    features = ["memory_used"]
+    calls = 0
+
+    def score(self, rows, peers):
+        self.calls += 1
+        blamed = %d if 0 < self.calls - 10 * %d < 60 else 0
+        return {"classes": [[0, 0, 0, 0, 0, 1] if peer == blamed else [1, 0, 0, 0, 0, 0] for peer in peers],
+                "causes": [[0, 0, 0, 1] for _ in peers]}
+"""
 
 
 class Backbones(Runs):
@@ -52,11 +64,12 @@ class Backbones(Runs):
                 self.assertEqual({row["outcome"] for row in spells if row["target"] == "2"}, {outcome})
 
     def test_a_later_or_another_fault_of_the_server_is_no_excuse(self):
+        (self.place / "blaming.py").write_text(BLAMING_LINK % (1, 7))
         for fault in "slow-link@20s+5s:node=1", "slow-disk@5s+15s:node=1":
-            self.simulate("--detector=neural", "--warm-up=1min", "--duration=30s", f"--fault={fault}",
+            self.simulate("--detector=neural:model=blaming.py", "--duration=30s", f"--fault={fault}",
                           f"--fault=omission@5s+15s:{GROUPS}")
             early = [row for row in self.rows("run/incident-spells.csv")
-                     if row["diagnosis"].startswith("1 slow: link") and float(row["start_s"]) < 72]
+                     if row["diagnosis"] == "1 slow: link"]
             self.assertEqual({row["outcome"] for row in early}, {"wrong"}, fault)
 
     def test_a_faint_fault_of_a_backbone_counts_as_faint(self):
@@ -69,9 +82,12 @@ class Backbones(Runs):
                 "70,Oslo,Rome,20ms,0.55", "90,Oslo,Rome,20ms,", "200,Oslo,Rome,20ms,"]
         (self.place / "trace.csv").write_text("\n".join(rows))
         options = ("--topology=trace.csv", "--nodes=7", "--warm-up=1min", "--duration=40s")
-        hosts = self.simulate(*options, "--detector=neural")["network"]["hosts"]
+        (self.place / "blaming.py").write_text(BLAMING_LINK % (1, 14))
+        detectors = ("--detector=neural", "--detector=neural:model=blaming.py")
+        hosts = self.simulate(*options, *detectors)["network"]["hosts"]
         of_servers = [row for row in self.rows("run/incident-spells.csv") if row["target"].isdigit()]
-        self.assertEqual({(row["outcome"], row["congested"]) for row in of_servers}, {("wrong", "0")})
+        self.assertEqual({(row["detector"] == "neural", row["outcome"], row["congested"])
+                          for row in of_servers if row["class"] == "slow"}, {(False, "wrong", "0")})
         place = {str(server): re.search(r"\((.*)\)", host)[1] for server, host in enumerate(hosts, 1)}
         marked = {frozenset((place[row["observer"]], place[row["target"]]))
                   for row in self.rows("run/labels.csv") if row["congested"] == "1"}

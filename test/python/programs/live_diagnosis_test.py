@@ -60,7 +60,7 @@ class LiveDiagnosis(Runs):
         told = [row["diagnosis"] for row in self.rows("run/incidents.csv")]
         self.assertEqual((told[0], told[-1]), ("4 slow: memory", "4 crashed"))
         self.assertLessEqual(len(told), 4, told)
-        first = self.rows("run/incident-log.csv")[0]
+        first = next(row for row in self.rows("run/incident-log.csv") if row["time_left_s"])
         self.assertIn(f"memory, empty in {float(first['time_left_s']):.0f} s at this rate", self.printed)
         crash_s = float(self.rows("run/faults.csv")[0]["end_s"])
         self.assertTrue(0.5 < float(first["time_left_s"]) / (crash_s - float(first["time_s"])) < 2)

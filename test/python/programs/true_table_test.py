@@ -49,7 +49,9 @@ class TrueTable(Runs):
                       "--warm-up=30s")
         spells = self.rows("run/incident-spells.csv")
         self.assertIn("votes of 4 missing", [row["diagnosis"] for row in spells])
-        self.assertEqual({(row["baseless"], row["congested"]) for row in spells}, {("0", "1")})
+        self.assertIn("partitioned", [row["class"] for row in spells])
+        of_network = [row for row in spells if row["cause"] in ("none", "link")]
+        self.assertEqual({(row["baseless"], row["congested"]) for row in of_network}, {("0", "1")})
 
     def test_the_suspicion_of_a_paused_or_slow_server_is_timed(self):
         for fault in "pause@5s+3s:node=2", "slow-link@5s+3s:node=2,delay=2s":

@@ -29,6 +29,7 @@ RunFiles()
         {"incident-log.csv", "", ""},
         {"incident-spells.csv", "", ""},
         {"congestion.csv", "", ""},
+        {"states.csv", "", ""},
         {"reasons.csv", "", ""},
         {"servers/", "", ""},
         {"tendermint-trace.ndjson", "", ""},

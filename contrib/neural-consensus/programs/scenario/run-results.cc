@@ -28,6 +28,7 @@
 #include "programs/scenario/printing/incident-text.h"
 #include "programs/scenario/printing/run-notes.h"
 #include "programs/scenario/printing/summary-forms.h"
+#include "programs/scenario/printing/true-states.h"
 #include "programs/scenario/setup/cluster-observation.h"
 #include "programs/scenario/setup/protocol-registry.h"
 #include "programs/scenario/setup/run-progress.h"
@@ -398,6 +399,14 @@ RunResults::Recording::WriteFiles(const faults::FaultLabeller& labels,
         }
         AtomicFile file(m_options.out + "/congestion.csv");
         WriteCongestion(file.Stream(), summary.GetSetting().congestion);
+        file.Commit();
+    }
+    if (m_options.Writes("states.csv"))
+    {
+        AtomicFile file(m_options.out + "/states.csv");
+        WriteTrueStates(file.Stream(),
+                        m_diagnosis.FactsOfFaults(labels, {{}, ToNanos(m_options.End())}),
+                        summary.GetSetting().congestion);
         file.Commit();
     }
     if (m_options.Writes("downtime.csv"))

@@ -85,69 +85,20 @@ ClusterView::RoundTripsOn(Path path) const
     return m_contacts.Paths().at(path).roundTrips;
 }
 
-bool
-ClusterView::HasQuickPath(uint32_t target, Finding finding) const
-{
-    std::optional<Nanos> leastReported;
-    std::optional<Nanos> leastOther;
-    for (const uint32_t peer : m_contacts.PeersOf(target))
-    {
-        const DelayLevel& roundTrips = RoundTripsOn({target, peer});
-        const Nanos excess = roundTrips.Excess();
-        if (ReportedSince({target, peer}, finding))
-        {
-            if (!roundTrips.IsRaised()) // the observer may have seen losses
-            {
-                return false;
-            }
-            leastReported = std::min(leastReported.value_or(excess), excess);
-        }
-        else if (!IsAbsent(peer) && !roundTrips.IsRaised())
-        {
-            leastOther = std::min(leastOther.value_or(excess), excess);
-        }
-    }
-    return leastReported && leastOther && 4 * *leastOther < *leastReported;
-}
-
-Finding
-ClusterView::FindingOf(Path path, const Reports::Report& report) const
-{
-    constexpr std::chrono::milliseconds IDLE_WAIT{1};
-    if (report.finding != Finding(FailureClass::SLOW, FailureCause::PROCESSOR) ||
-        m_contacts.WaitsOf(path.from).Excess() >= IDLE_WAIT ||
-        m_reports.TimeLeft(Now(), path.from, FailureCause::PROCESSOR))
-    {
-        return report.finding;
-    }
-    const auto isDelayed = [&](uint32_t peer) {
-        return RoundTripsOn({path.from, peer}).IsRaised();
-    };
-    if (isDelayed(path.to))
-    {
-        return SLOW_BY_LINK;
-    }
-    // An observer also hears what the others report of the server.
-    const std::vector<uint32_t>& peers = m_contacts.PeersOf(path.from);
-    return std::any_of(peers.begin(), peers.end(), isDelayed) ? NO_FINDING : report.finding;
-}
-
 /** A server that stands still, and then works off its backlog, may look like a slow one. */
 bool
-ClusterView::IsAboutPause(uint32_t target, const Reports::Report& report) const
+ClusterView::IsAboutPause(uint32_t target, FailureCause cause, Nanos since) const
 {
-    const auto [failureClass, cause] = report.finding;
-    if (failureClass != FailureClass::SLOW ||
-        (cause != FailureCause::NONE && cause != FailureCause::PROCESSOR))
+    if (cause != FailureCause::NONE && cause != FailureCause::PROCESSOR)
     {
         return false;
     }
     if (IsAway(target))
     {
-        return report.since >= SilenceOf(target).start;
+        return since >= SilenceOf(target).start;
     }
     const std::vector<Absence>& absences = m_contacts.AbsencesOf(target);
-    return !absences.empty() && report.since >= absences.back().span.start &&
+    return !absences.empty() && since >= absences.back().span.start &&
            Now() <= EndOfAftermath(absences.back());
 }
 
@@ -159,36 +110,32 @@ ClusterView::Since(Path path, const Reports::Report& report, Finding finding) co
         return std::nullopt;
     }
     const Nanos observing = std::max(Begin(), m_contacts.BackSince(path.to));
-    if (report.finding == MISSING || IsAboutPause(path.from, report))
+    const auto [failureClass, cause] = report.finding;
+    if (report.finding == MISSING ||
+        (failureClass == FailureClass::SLOW && IsAboutPause(path.from, cause, report.since)))
     {
         return finding == MISSING ? std::optional(std::max(report.since, observing)) : std::nullopt;
     }
-    const Finding own = FindingOf(path, report);
-    const bool isSlow = HasCause(own.first) && finding == Finding(FailureClass::SLOW, own.second);
-    if (IsAway(path.from) || (!isSlow && finding != own))
+    if (IsAway(path.from) || finding != report.finding)
     {
         return std::nullopt;
     }
-    return std::max(
-        {isSlow ? report.slowSince : report.since, observing, m_contacts.BackSince(path.from)});
+    return std::max({report.since, observing, m_contacts.BackSince(path.from)});
 }
 
-std::set<Finding>
-ClusterView::FindingsAbout(uint32_t target) const
+std::optional<Slowness>
+ClusterView::SlownessOn(Path path) const
 {
-    std::set<Finding> findings;
-    for (const auto& [observer, report] : m_reports.About(target))
+    const Reports::ByObserver& reports = m_reports.About(path.from);
+    const auto own = reports.find(path.to);
+    if (own == reports.end() || own->second.finding == MISSING || IsAway(path.to))
     {
-        if (report.finding != NO_FINDING)
-        {
-            findings.insert(FindingOf({target, observer}, report));
-        }
-        if (report.finding.first == FailureClass::PRE_FAILURE)
-        {
-            findings.emplace(FailureClass::SLOW, report.finding.second);
-        }
+        return std::nullopt;
     }
-    return findings;
+    const auto& [finding, since, slowness] = own->second;
+    const bool isOfPause =
+        IsAboutPause(path.from, slowness.cause, HasCause(finding.first) ? since : Now());
+    return isOfPause ? Slowness() : slowness;
 }
 
 std::optional<Nanos>
@@ -200,7 +147,7 @@ ClusterView::ReportedSince(Path path, Finding finding) const
 }
 
 std::optional<Nanos>
-ClusterView::LastingSince(Path path, Finding finding, Nanos notBefore) const
+ClusterView::LastingSince(Path path, Finding finding) const
 {
     const std::optional<Nanos> reported = ReportedSince(path, finding);
     if (!reported)
@@ -209,8 +156,7 @@ ClusterView::LastingSince(Path path, Finding finding, Nanos notBefore) const
     }
     // The report of an observer that has just crashed still stands, but does not grow older.
     const Nanos until = IsAbsent(path.to) ? m_contacts.LastSign(path.to) : Now();
-    const Nanos since = std::max(*reported, notBefore);
-    return until - since >= LASTING_REPORT ? std::optional(since) : std::nullopt;
+    return until - *reported >= LASTING_REPORT ? reported : std::nullopt;
 }
 
 std::optional<Nanos>
@@ -230,15 +176,6 @@ ClusterView::AgreedSince(uint32_t target, Finding finding) const
     }
     const bool isAgreed = votes > 0 && (votes == running || (votes >= 2 && 2 * votes >= running));
     return isAgreed ? std::optional(latest) : std::nullopt;
-}
-
-bool
-ClusterView::IsUndisputed(uint32_t target) const
-{
-    const Reports::ByObserver& reports = m_reports.About(target);
-    return std::all_of(reports.begin(), reports.end(), [this](const auto& each) {
-        return each.second.finding != NO_FINDING || IsAway(each.first);
-    });
 }
 
 } // namespace ns3::neural

@@ -11,7 +11,7 @@ namespace ns3::neural
 constexpr std::chrono::milliseconds DIAGNOSIS_STEP{100};
 /** A shorter report is a flicker. */
 constexpr std::chrono::milliseconds SHORTEST_REPORT{400};
-/** From this length on, a report needs no second observer, and a new cause is a new incident. */
+/** From this length on, a report needs no second observer. */
 constexpr std::chrono::seconds LASTING_REPORT{2};
 /** A fact that comes back within this time has not ended. */
 constexpr std::chrono::seconds LONGEST_BREAK{2};
@@ -52,33 +52,21 @@ class ClusterView
 
     /** @return the round trips between the ends of a path, which one of them has to watch */
     const DelayLevel& RoundTripsOn(Path path) const;
-    /**
-     * @return whether the observers that report this of a server all see longer round trips, while
-     * those to another running peer have hardly changed. Then the delay lies elsewhere.
-     */
-    bool HasQuickPath(uint32_t target, Finding finding) const;
 
-    /**
-     * @return the findings about a server. A warning also counts as `slow`. If its round trips are
-     * long, but neither its waits nor its metrics show a slow processor, a report of that counts
-     * for the link, and on a quick path for nothing.
-     */
-    std::set<Finding> FindingsAbout(uint32_t target) const;
+    /** @return what the receiver of a path makes of its sender; nothing if it cannot tell */
+    std::optional<Slowness> SlownessOn(Path path) const;
     /** @return since when the receiver of a path reports this of its sender, unless it is away */
     std::optional<Nanos> ReportedSince(Path path, Finding finding) const;
     /** @return since when a running observer reports it, if that has been for LASTING_REPORT */
-    std::optional<Nanos> LastingSince(Path path, Finding finding, Nanos notBefore = {}) const;
+    std::optional<Nanos> LastingSince(Path path, Finding finding) const;
     /**
      * @return whether half of the running observers report it, and two if there are so many. The
      * time is that of the last of these reports, but not before the previous step.
      */
     std::optional<Nanos> AgreedSince(uint32_t target, Finding finding) const;
-    /** @return whether no running observer takes the target for healthy */
-    bool IsUndisputed(uint32_t target) const;
 
   private:
-    Finding FindingOf(Path path, const Reports::Report& report) const;
-    bool IsAboutPause(uint32_t target, const Reports::Report& report) const;
+    bool IsAboutPause(uint32_t target, FailureCause cause, Nanos since) const;
     std::optional<Nanos> Since(Path path, const Reports::Report& report, Finding finding) const;
 
     const Contacts& m_contacts;

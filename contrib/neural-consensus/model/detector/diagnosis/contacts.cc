@@ -53,7 +53,6 @@ Contacts::TakeOfMonitor(const SignOfLife& sign)
     }
     Contact& contact = known->second;
     Hear(contact, sign.time);
-    m_servers.at(sign.server).waits.Take(sign.time, sign.waited);
     if (sign.kind == SignOfLife::Kind::GOT_HEARTBEAT)
     {
         NoteHeartbeat(contact, sign.time);
@@ -162,12 +161,6 @@ const std::vector<uint32_t>&
 Contacts::PeersOf(uint32_t server) const
 {
     return m_servers.at(server).peers;
-}
-
-const DelayLevel&
-Contacts::WaitsOf(uint32_t server) const
-{
-    return m_servers.at(server).waits;
 }
 
 const std::map<Path, Contacts::Contact>&

@@ -37,7 +37,6 @@ struct SignOfLife
     Nanos roundTrip{}; //!< of a reply
     uint64_t entry{0}; //!< that a vote or a change is about, or a heartbeat calls settled
     uint32_t step{0};  //!< of a vote, as in VoteRecord::Step
-    Nanos waited{};    //!< for the processor, by a heartbeat or reply that has arrived
 };
 
 /** A time in which a server neither sent nor handled a heartbeat. */
@@ -96,8 +95,6 @@ class Contacts
 
     /** @return the servers that it watches, or that watch it */
     const std::vector<uint32_t>& PeersOf(uint32_t server) const;
-    /** @return how long the messages that a server receives wait for its processor */
-    const DelayLevel& WaitsOf(uint32_t server) const;
 
     /** @return both paths of each watched link */
     const std::map<Path, Contact>& Paths() const;
@@ -114,7 +111,6 @@ class Contacts
         std::optional<Nanos> lastSign;
         std::vector<Absence> absences;
         Nanos backSince{};
-        DelayLevel waits;
         std::vector<uint32_t> peers;
     };
 

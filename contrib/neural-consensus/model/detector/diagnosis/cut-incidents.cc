@@ -132,6 +132,13 @@ CutIncidents::Tell(const ClusterView& view, IncidentBook& book, Outage& outage)
     {
         return;
     }
+    // Heavy loss has longer gaps, and its own incident tells that.
+    const auto isLossy = [&book](Path path) { return book.CallsSlow(path); };
+    if (!book.IsOpen(incident) && cut.span.Length() < LONGEST_BREAK &&
+        std::ranges::all_of(incident.paths, isLossy))
+    {
+        return;
+    }
     ContinueFlapping(outage);
     if (cut.hasEnded || !cut.isVisible)
     {

@@ -84,6 +84,26 @@ IncidentBook::IsOpen(const Incident& incident) const
     return m_open.count(incident.number) > 0;
 }
 
+bool
+IncidentBook::Blames(uint32_t server, FailureCause cause) const
+{
+    return std::ranges::any_of(m_open, [&](uint32_t number) {
+        const Incident& open = m_entries.at(number - 1).incident;
+        return HasCause(open.failureClass) && open.detail == Incident::Detail::NONE &&
+               open.server == server && open.cause == cause;
+    });
+}
+
+bool
+IncidentBook::CallsSlow(Path path) const
+{
+    return Blames(path.from, FailureCause::LINK) || Blames(path.to, FailureCause::LINK) ||
+           std::ranges::any_of(m_open, [&](uint32_t number) {
+               const Incident& open = m_entries.at(number - 1).incident;
+               return open.failureClass == FailureClass::SLOW && open.paths.contains(path);
+           });
+}
+
 std::vector<Incident>
 IncidentBook::OpenIncidents() const
 {

@@ -1,19 +1,16 @@
 // SPDX-License-Identifier: MIT
 #include "incident-merge.h"
 
-#include <algorithm>
-
 /**
  * @file
  * The rules that the parts of the diagnosis follow together. cluster-view.h has most constants.
  *
  * When an incident opens:
- * - A report needs half of the running observers, and at least two if two are running. It has to
- *   stand for 0.4 s.
- * - One observer suffices for a cut. After 2 s, it also does for a lie or a slow link, and for any
- *   class if no other observer calls the server healthy.
- * - A server's link is not blamed for longer round trips while one of its paths stays quick. Paths
- *   between two groups of servers are one incident, which needs reports for 2 s.
+ * - Slowness needs odds over the threshold, from a cluster network or pooled over the observers.
+ *   So does a lie without a proof, if there is such a network.
+ * - Any other report needs half of the running observers, and at least two if two are running. It
+ *   has to stand for 0.4 s. One observer suffices for a cut, and after 2 s for a lie.
+ * - A silence of under 2 s is not told while an incident of slowness explains it.
  * - A restart needs no report. A silence of all servers needs none either, since no observer is
  *   left.
  * - Missing votes need no report either, and one validator that lacks them suffices. They are not
@@ -30,8 +27,6 @@
  * - Slowness, missing votes and lies are closed 2 s after their last report. The first two reopen
  *   their incident if the same words come back within 15 s. Slow links also do within 10 minutes,
  *   with a higher count.
- * - A new cause that lasts 2 s opens another incident. A cause that the server has had before does
- *   not, until the server has been well for 15 s or has restarted.
  * - No incident is taken back. One that ends at once is judged like any other.
  */
 namespace ns3::neural
@@ -43,13 +38,7 @@ IncidentMerge::IncidentMerge(const Contacts& contacts)
 {
     for (uint32_t server = 1; server <= contacts.Servers(); ++server)
     {
-        m_slowServers.try_emplace(server, server);
         m_lies.emplace_back(server);
-    }
-    for (const auto& [path, contact] : contacts.Paths())
-    {
-        const Link link = std::minmax(path.from, path.to);
-        m_slowLinks.try_emplace(link, link);
     }
 }
 
@@ -60,6 +49,18 @@ IncidentMerge::SetHolds(const Holds& holds)
     {
         m_held.emplace(holds);
     }
+}
+
+void
+IncidentMerge::SetWrongReports(double wrongReports)
+{
+    m_threshold = OddsThreshold(wrongReports);
+}
+
+LearnedOdds&
+IncidentMerge::UseNetwork(const ClusterNetwork& network, Nanos tick)
+{
+    return m_learned ? *m_learned : m_learned.emplace(network, tick);
 }
 
 Reports&
@@ -74,27 +75,11 @@ IncidentMerge::Step(TimeSpan run)
     const ClusterView view(m_contacts, m_reports, run);
     m_outages.Step(view, m_book);
     m_cuts.Step(view, m_book);
-    std::set<uint32_t> slowOnAllLinks;
-    for (auto& [server, incidents] : m_slowServers)
-    {
-        incidents.Step(view, m_book);
-        if (incidents.LastSlowOnAllLinks() == view.Now())
-        {
-            slowOnAllLinks.insert(server);
-        }
-    }
-    m_bottlenecks.Step(view, m_book, slowOnAllLinks);
-    for (auto& [link, incidents] : m_slowLinks)
-    {
-        incidents.Step(view,
-                       m_book,
-                       std::max({m_slowServers.at(link.first).LastSlowOnAllLinks(),
-                                 m_slowServers.at(link.second).LastSlowOnAllLinks(),
-                                 m_bottlenecks.LastSlow(link)}));
-    }
+    const ClusterOdds& odds = m_learned ? m_learned->Step(view) : m_pooled.Step(view);
+    m_slowness.Step(view, odds, m_threshold, m_book);
     for (LieIncidents& incidents : m_lies)
     {
-        incidents.Step(view, m_book);
+        incidents.Step(view, odds, m_threshold, m_book);
     }
     m_votes.Step(view, m_book);
     return m_held ? m_held->Step(run.end, m_book) : m_book.TakeEvents();

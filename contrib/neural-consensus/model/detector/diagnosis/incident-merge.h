@@ -2,13 +2,13 @@
 #ifndef INCIDENT_MERGE_H
 #define INCIDENT_MERGE_H
 
-#include "bottleneck-incidents.h"
 #include "cut-incidents.h"
 #include "held-incidents.h"
+#include "learned-odds.h"
 #include "lie-incidents.h"
 #include "outage-incidents.h"
-#include "slow-link-incidents.h"
-#include "slow-server-incidents.h"
+#include "pooled-odds.h"
+#include "slowness-incidents.h"
 #include "vote-incidents.h"
 
 namespace ns3::neural
@@ -26,6 +26,16 @@ class IncidentMerge
 
     /** Call it before the first step. The first call with any hold counts. */
     void SetHolds(const Holds& holds);
+
+    /** Moves the threshold of slowness and of a cluster network's lies. */
+    void SetWrongReports(double wrongReports);
+
+    /**
+     * Has a cluster network judge slowness and lies, in place of the observers' reports. Call it
+     * before the first step. The first call counts.
+     * @return where the caller keeps the observers' rows up to date
+     */
+    LearnedOdds& UseNetwork(const ClusterNetwork& network, Nanos tick);
 
     /** @return where the caller keeps the detector's reports up to date */
     Reports& GetReports();
@@ -47,9 +57,10 @@ class IncidentMerge
     std::optional<HeldIncidents> m_held; //!< tells the incidents of the book, if there is any hold
     OutageIncidents m_outages;
     CutIncidents m_cuts;
-    std::map<uint32_t, SlowServerIncidents> m_slowServers;
-    BottleneckIncidents m_bottlenecks;
-    std::map<Link, SlowLinkIncidents> m_slowLinks;
+    std::optional<LearnedOdds> m_learned;
+    PooledOdds m_pooled; //!< without a cluster network
+    OddsThreshold m_threshold;
+    SlownessIncidents m_slowness;
     std::vector<LieIncidents> m_lies;
     VoteIncidents m_votes;
 };

@@ -13,9 +13,13 @@ LieIncidents::LieIncidents(uint32_t server)
 }
 
 void
-LieIncidents::Step(const ClusterView& view, IncidentBook& book)
+LieIncidents::Step(const ClusterView& view,
+                   const ClusterOdds& odds,
+                   const OddsThreshold& threshold,
+                   IncidentBook& book)
 {
-    m_spell.Take(view.Now(), ReportedSince(view));
+    m_spell.Take(view.Now(),
+                 odds.judgesLies ? LikelySince(view, odds, threshold) : ReportedSince(view));
     const std::optional<Nanos> proof = view.GetReports().ProofAgainst(m_server);
     const bool hasNewProof =
         proof && !m_hasToldProof && *proof >= view.Begin() && !view.IsRemoved(m_server);
@@ -53,6 +57,21 @@ LieIncidents::Step(const ClusterView& view, IncidentBook& book)
     {
         book.Close(view.Now(), m_incident);
     }
+}
+
+std::optional<Nanos>
+LieIncidents::LikelySince(const ClusterView& view,
+                          const ClusterOdds& odds,
+                          const OddsThreshold& threshold) const
+{
+    const auto own = odds.servers.find(m_server);
+    if (own == odds.servers.end() || view.IsAway(m_server))
+    {
+        return std::nullopt;
+    }
+    const float lie = own->second.lie;
+    const bool isLikely = m_spell.IsConfirmed() ? threshold.Holds(lie) : threshold.Opens(lie);
+    return isLikely ? std::optional(view.Now() - DIAGNOSIS_STEP) : std::nullopt;
 }
 
 std::optional<Nanos>

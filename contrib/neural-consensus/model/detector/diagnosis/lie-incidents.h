@@ -2,6 +2,7 @@
 #ifndef LIE_INCIDENTS_H
 #define LIE_INCIDENTS_H
 
+#include "cluster-odds.h"
 #include "incident-book.h"
 #include "spell.h"
 
@@ -17,9 +18,15 @@ class LieIncidents
   public:
     explicit LieIncidents(uint32_t server);
 
-    void Step(const ClusterView& view, IncidentBook& book);
+    void Step(const ClusterView& view,
+              const ClusterOdds& odds,
+              const OddsThreshold& threshold,
+              IncidentBook& book);
 
   private:
+    std::optional<Nanos> LikelySince(const ClusterView& view,
+                                     const ClusterOdds& odds,
+                                     const OddsThreshold& threshold) const;
     std::optional<Nanos> ReportedSince(const ClusterView& view) const;
 
     uint32_t m_server;

@@ -51,6 +51,14 @@ FollowsClosely(const Absence& absence, const Incident& last)
     return last.number != 0 && absence.span.start <= last.span.end + LONGEST_BREAK;
 }
 
+/** A slow processor stands still now and then, and its own incident tells that. */
+bool
+IsOfSlowProcessor(const IncidentBook& book, uint32_t server, const Absence& absence)
+{
+    return absence.end != Absence::End::RESTARTED && absence.span.Length() < LONGEST_BREAK &&
+           book.Blames(server, FailureCause::PROCESSOR);
+}
+
 } // namespace
 
 OutageIncidents::OutageIncidents(uint32_t servers)
@@ -215,7 +223,8 @@ OutageIncidents::TellSilence(const ClusterView& view, IncidentBook& book, uint32
                                     FollowsClosely(absence, server.last) &&
                                     absence.span.Length() < LONGEST_BREAK;
         const std::optional<Nanos> notice = FirstNotice(view, id, absence);
-        if (!notice || mayBeNextPause || IsPartOfAllDown(view, absence.span))
+        if (!notice || mayBeNextPause || IsPartOfAllDown(view, absence.span) ||
+            IsOfSlowProcessor(book, id, absence))
         {
             return;
         }
@@ -262,7 +271,7 @@ OutageIncidents::TellReturn(const ClusterView& view,
         }
         return;
     }
-    if (!IsPartOfAllDown(view, absence.span))
+    if (!IsPartOfAllDown(view, absence.span) && !IsOfSlowProcessor(book, id, absence))
     {
         const Nanos overdue = std::min(view.OverdueFrom(absence.span.start), absence.span.end);
         const Nanos suspicion =

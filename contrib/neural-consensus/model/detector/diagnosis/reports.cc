@@ -7,19 +7,15 @@ namespace ns3::neural
 {
 
 void
-Reports::Take(Nanos time, Path path, Finding finding)
+Reports::Take(Nanos time, Path path, Finding finding, std::optional<Slowness> slowness)
 {
     if (finding.first == FailureClass::PARTITIONED)
     {
         finding = MISSING;
     }
     Report& report = m_reports[path.from][path.to];
-    if (finding != report.finding)
-    {
-        const bool staysSlow = HasCause(finding.first) && HasCause(report.finding.first) &&
-                               finding.second == report.finding.second;
-        report = {finding, time, staysSlow ? report.slowSince : time};
-    }
+    const Slowness certain{HasCause(finding.first) ? CERTAIN_ODDS : -CERTAIN_ODDS, finding.second};
+    report = {finding, finding == report.finding ? report.since : time, slowness.value_or(certain)};
 }
 
 void

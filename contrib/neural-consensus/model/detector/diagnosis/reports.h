@@ -16,8 +16,16 @@ using Finding = std::pair<FailureClass, FailureCause>;
 constexpr Finding NO_FINDING{FailureClass::HEALTHY, FailureCause::NONE};
 /** Stands for `crashed` and `partitioned`, which the contacts tell apart better. */
 constexpr Finding MISSING{FailureClass::CRASHED, FailureCause::NONE};
-constexpr Finding SLOW_BY_LINK{FailureClass::SLOW, FailureCause::LINK};
-constexpr Finding SLOW_WITHOUT_CAUSE{FailureClass::SLOW, FailureCause::NONE};
+
+/** No observer says more than these log odds, since a sure classifier may be wrong all the same. */
+constexpr float CERTAIN_ODDS = 6;
+
+/** How strongly an observer takes a peer for slow or about to crash, whatever it reports. */
+struct Slowness
+{
+    float odds{-CERTAIN_ODDS};
+    FailureCause cause{FailureCause::NONE};
+};
 
 /** What the observers of one detector say of their peers now. */
 class Reports
@@ -27,7 +35,7 @@ class Reports
     {
         Finding finding{NO_FINDING};
         Nanos since{};
-        Nanos slowSince{}; //!< the same, but a warning and slowness of one cause are one report
+        Slowness slowness{};
     };
 
     /** Enough servers have accused another one of a lie. */
@@ -39,8 +47,11 @@ class Reports
 
     using ByObserver = std::map<uint32_t, Report>;
 
-    /** The finding stands until the next one. An observer has a vote from its first finding on. */
-    void Take(Nanos time, Path path, Finding finding);
+    /**
+     * The finding stands until the next one. An observer counts from its first finding on. Without
+     * `slowness`, it is certain of its finding.
+     */
+    void Take(Nanos time, Path path, Finding finding, std::optional<Slowness> slowness = {});
     /** A server that starts again has forgotten its findings, and has all of its resources. */
     void TakeStart(Nanos time, uint32_t server);
     /** An observer has begun to suspect the target. */

@@ -40,15 +40,4 @@ Spell::Span() const
     return m_span;
 }
 
-void
-TakeNumberOfEarlier(const Incident& earlier, Incident& incident)
-{
-    if (earlier.number != 0 && incident.span.start - earlier.span.end <= LONGEST_RECOVERY_OF_LINKS)
-    {
-        incident.number = earlier.number;
-        incident.times = earlier.times + 1;
-        incident.span.start = earlier.span.start;
-    }
-}
-
 } // namespace ns3::neural

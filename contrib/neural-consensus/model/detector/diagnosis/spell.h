@@ -31,12 +31,6 @@ class Spell
     bool m_isConfirmed{false};
 };
 
-/**
- * Makes a new incident about links one more time of an earlier one with the same words, if that has
- * been told and has ended within LONGEST_RECOVERY_OF_LINKS.
- */
-void TakeNumberOfEarlier(const Incident& earlier, Incident& incident);
-
 } // namespace ns3::neural
 
 #endif /* SPELL_H */

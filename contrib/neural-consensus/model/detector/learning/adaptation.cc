@@ -166,27 +166,29 @@ WeightsToGoOn(const Calibration& start, const std::array<double, CLASS_COUNT>& l
 void
 AverageWeights(StoredModel& model, const StoredModel& other)
 {
-    const auto counterpart = [&other](const StoredTensor& tensor) {
-        return std::ranges::find_if(other.tensors, [&tensor](const StoredTensor& each) {
-            return each.name == tensor.name && each.shape == tensor.shape;
-        });
+    const auto average = [](std::vector<StoredTensor>& own,
+                            const std::vector<StoredTensor>& others) {
+        for (auto& [name, shape, weights] : own)
+        {
+            const auto found = std::ranges::find(others, name, &StoredTensor::name);
+            if (found == others.end() || found->shape != shape)
+            {
+                return false;
+            }
+            std::ranges::transform(weights, found->values, weights.begin(), [](float a, float b) {
+                return (a + b) / 2;
+            });
+        }
+        return own.size() == others.size();
     };
     if (model.normaliser.Mean() != other.normaliser.Mean() ||
         model.normaliser.Scale() != other.normaliser.Scale() ||
-        model.tensors.size() != other.tensors.size() ||
-        std::ranges::contains(model.tensors, other.tensors.end(), counterpart))
+        !average(model.tensors, other.tensors) ||
+        (!model.cluster.empty() && !other.cluster.empty() &&
+         !average(model.cluster, other.cluster)))
     {
         throw std::invalid_argument("cannot average these models: expected the same layers and "
                                     "the same scaling of the inputs");
-    }
-    for (StoredTensor& tensor : model.tensors)
-    {
-        std::vector<float>& weights = tensor.values;
-        std::transform(weights.begin(),
-                       weights.end(),
-                       counterpart(tensor)->values.begin(),
-                       weights.begin(),
-                       [](float a, float b) { return (a + b) / 2; });
     }
 }
 

@@ -79,8 +79,9 @@ std::array<float, CLASS_COUNT> WeightsToGoOn(const Calibration& start,
                                              const std::array<double, CLASS_COUNT>& labelled);
 
 /**
- * Moves each weight of the classifier of `model` halfway to the same weight of `other`.
- * @throws std::invalid_argument if the two classifiers differ in their inputs or layers
+ * Moves each weight of the classifier and the cluster network of `model` halfway to the same weight
+ * of `other`.
+ * @throws std::invalid_argument if the two models differ in their inputs or layers
  */
 void AverageWeights(StoredModel& model, const StoredModel& other);
 

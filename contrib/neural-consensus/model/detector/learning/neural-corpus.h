@@ -1,11 +1,14 @@
 #ifndef NEURAL_CORPUS_H
 #define NEURAL_CORPUS_H
 
+#include "true-state.h"
+
 #include "ns3/neural-types.h"
 
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <limits>
 #include <optional>
 #include <string>
@@ -56,6 +59,7 @@ struct CorpusRun
     std::vector<float> features;       //!< of each row, in the order of FeatureNames(profile)
     std::vector<std::string> missing;  //!< features that the recording has not: 0 in every row
     bool hasOracle{false};             //!< whether labelled rows have one
+    std::optional<std::vector<TrueState>> states; //!< which older runs lack
 };
 
 /** @return whether the path names a shard: it ends in .h5 */
@@ -77,6 +81,18 @@ CorpusRun ReadCorpusShard(const std::string& path, std::size_t maxRows = 12'000'
  * @return the shards, sorted by name; none if there are none
  */
 std::vector<std::string> FindCorpusShards(const std::string& path);
+
+/**
+ * Reads the shards with rows that belong to some splits, one after the other.
+ * @param path as FindCorpusShards() takes it
+ * @param splits any of train, validation and test
+ * @param take gets each run
+ * @return whether the path has any shards
+ * @throws std::runtime_error as ReadCorpusShard(), and if none of the shards is wanted
+ */
+bool ForEachShard(const std::string& path,
+                  const std::vector<std::string>& splits,
+                  const std::function<void(CorpusRun)>& take);
 
 /**
  * Fills a data set from runs as they were written and from a corpus.

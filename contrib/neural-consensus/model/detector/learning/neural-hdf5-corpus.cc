@@ -9,6 +9,7 @@
 #include <array>
 #include <cmath>
 #include <filesystem>
+#include <ranges>
 #include <stdexcept>
 #include <tuple>
 #include <utility>
@@ -227,6 +228,36 @@ ReadRows(const Hdf5File& file, std::size_t maxRows, CorpusRun& run)
     run.features = std::move(columns.features);
 }
 
+std::vector<TrueState>
+ReadStates(const Hdf5File& file, std::size_t maxRows)
+{
+    const std::size_t count = file.Length("states/start_ns", maxRows);
+    std::vector<TrueState> states;
+    if (count == 0) // an enumeration cannot be empty, so these columns are numbers then
+    {
+        return states;
+    }
+    const auto starts = file.Integers("states/start_ns", count);
+    const auto ends = file.Integers("states/end_ns", count);
+    const auto servers = file.Integers("states/server", count);
+    const auto peers = file.Integers("states/peer", count);
+    const Hdf5File::Names names = file.Enumeration("states/state", count);
+    const Hdf5File::Names origins = file.Enumeration("states/origin", count);
+    const auto timeOf = [](int64_t ns) {
+        return std::chrono::nanoseconds(std::clamp<int64_t>(ns, 0, MAX_TIME_NS));
+    };
+    for (std::size_t i = 0; i < count; ++i)
+    {
+        states.push_back({timeOf(starts[i]),
+                          timeOf(ends[i]),
+                          names.names.at(names.codes[i]),
+                          static_cast<uint32_t>(servers[i]),
+                          static_cast<uint32_t>(peers[i]),
+                          origins.names.at(origins.codes[i])});
+    }
+    return states;
+}
+
 } // namespace
 
 bool
@@ -244,6 +275,10 @@ ReadCorpusShard(const std::string& path, std::size_t maxRows)
     if (file.Has("rows"))
     {
         ReadRows(file, maxRows, run);
+    }
+    if (file.Has("states"))
+    {
+        run.states = ReadStates(file, maxRows);
     }
     return run;
 }
@@ -268,39 +303,43 @@ FindCorpusShards(const std::string& path)
     return shards;
 }
 
+bool
+ForEachShard(const std::string& path,
+             const std::vector<std::string>& splits,
+             const std::function<void(CorpusRun)>& take)
+{
+    const auto isWanted = [&splits](const std::string& shard) {
+        const Hdf5File file(shard);
+        return file.Has("rows") && std::ranges::contains(splits, ReadHead(file).split);
+    };
+    const std::vector<std::string> shards = FindCorpusShards(path);
+    bool hasTaken = false;
+    for (const std::string& shard : shards | std::views::filter(isWanted))
+    {
+        take(ReadCorpusShard(shard));
+        hasTaken = true;
+    }
+    if (!shards.empty() && !hasTaken)
+    {
+        throw std::runtime_error("no run in " + path + ": expected one of the split " +
+                                 codec::Join(splits, " or "));
+    }
+    return hasTaken;
+}
+
 void
 AddRuns(WindowDataset& dataset,
         const std::vector<std::string>& paths,
         const std::vector<std::string>& splits)
 {
-    const auto isWanted = [&splits](const Hdf5File& file) {
-        const std::string split = ReadHead(file).split;
-        return file.Has("rows") && std::find(splits.begin(), splits.end(), split) != splits.end();
-    };
     for (const std::string& path : paths)
     {
-        const std::vector<std::string> shards = FindCorpusShards(path);
-        if (shards.empty())
+        if (!ForEachShard(path, splits, [&](const CorpusRun& run) { dataset.AddRun(run); }))
         {
             for (const std::string& run : FindRuns({path}))
             {
                 dataset.AddRun(run);
             }
-            continue;
-        }
-        std::size_t taken = 0;
-        for (const std::string& shard : shards)
-        {
-            if (isWanted(Hdf5File(shard)))
-            {
-                dataset.AddRun(ReadCorpusShard(shard));
-                ++taken;
-            }
-        }
-        if (taken == 0)
-        {
-            throw std::runtime_error("no run in " + path + ": expected one of the split " +
-                                     codec::Join(splits, " or "));
         }
     }
 }

@@ -1,5 +1,6 @@
 #include "adaptation.h"
 #include "calibrate.h"
+#include "cluster-training.h"
 #include "model/detector/neural/neural-backend.h"
 #include "model/detector/neural/neural-torch-lstm-scorer.h"
 #include "model/detector/neural/neural-torch-network.h"
@@ -156,6 +157,11 @@ class TorchBackend : public Backend
             Recalibrate(*MakeScorer(bare, training.device), data, known, stored.calibration);
         });
         out << EncodeModelFile(stored);
+    }
+
+    std::vector<StoredTensor> TrainCluster(const ClusterTraining& training) override
+    {
+        return WithTorchErrors([&] { return TrainClusterNetwork(training); });
     }
 };
 

@@ -306,6 +306,7 @@ ReadRun(const std::string& folder, Profile profile, std::size_t maxRows, bool la
     {
         ReadOracle(oracle.string(), run.rows);
     }
+    run.states = labelled ? ReadTrueStates(folder) : std::nullopt;
     return run;
 }
 

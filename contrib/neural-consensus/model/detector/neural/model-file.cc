@@ -12,6 +12,7 @@
 #include <filesystem>
 #include <fstream>
 #include <nlohmann/json.hpp>
+#include <ranges>
 #include <set>
 #include <stdexcept>
 #include <string_view>
@@ -279,12 +280,17 @@ ReadValues(const std::string& bytes, std::size_t at, std::size_t end, StoredMode
 }
 
 constexpr const char* FORECAST = "forecast";
+constexpr std::string_view CLUSTER_PREFIX = "cluster.";
 
-/** Tensors of the file, with the weights of the forecast as the last one. */
+/** Tensors of the file: the classifier's, the cluster network's, and last the forecast. */
 std::vector<StoredTensor>
 TensorsOf(const StoredModel& model)
 {
     std::vector<StoredTensor> tensors = model.tensors;
+    for (const auto& [name, shape, values] : model.cluster)
+    {
+        tensors.push_back({std::string(CLUSTER_PREFIX) + name, shape, values});
+    }
     if (model.forecast)
     {
         const std::vector<float> values = forecast::LatenessNetwork::Flat(*model.forecast);
@@ -308,6 +314,24 @@ TakeForecast(StoredModel& model, uint32_t version)
                          : version == 6 ? LatenessNetwork::Widened(found->values, 56, 32)
                                         : LatenessNetwork::Shaped(found->values);
         model.tensors.erase(found);
+    }
+}
+
+/** Takes the tensors of the cluster network out of the others. */
+void
+TakeCluster(StoredModel& model)
+{
+    const auto isOfCluster = [](const StoredTensor& tensor) {
+        return tensor.name.starts_with(CLUSTER_PREFIX);
+    };
+    for (const auto& [name, shape, values] : model.tensors | std::views::filter(isOfCluster))
+    {
+        model.cluster.push_back({name.substr(CLUSTER_PREFIX.size()), shape, values});
+    }
+    std::erase_if(model.tensors, isOfCluster);
+    if (!model.cluster.empty() && model.config.profile != Profile::VITALS)
+    {
+        throw std::invalid_argument("a cluster network: expected the profile vitals");
     }
 }
 
@@ -436,6 +460,7 @@ DecodeModelFile(const std::string& bytes, const std::string& name)
             DropSilences(model);
         }
         TakeForecast(model, version);
+        TakeCluster(model);
         return model;
     }
     catch (const json::exception& e)

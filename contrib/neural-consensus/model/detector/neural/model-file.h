@@ -38,6 +38,7 @@ struct StoredModel
     std::optional<forecast::LatenessNetwork::Weights> forecast;
     //! Whether the forecast decides for the detector `lstm`, too, and not only for `neural`
     bool forecastDecides{false};
+    std::vector<StoredTensor> cluster; //!< of its ClusterNetwork, if it has one
 };
 
 /**
@@ -48,7 +49,7 @@ struct StoredModel
 ReportRules ParseReportRules(const std::string& text, ReportRules rules = DEFAULT_REPORT_RULES);
 
 /** The latest version of the format, and the earliest that is read. */
-constexpr uint32_t MODEL_FILE_VERSION = 10;
+constexpr uint32_t MODEL_FILE_VERSION = 11;
 constexpr uint32_t EARLIEST_MODEL_FILE_VERSION = 3;
 
 /** @return the bytes of a model file, as doc/design/models.md describes them; the same for the

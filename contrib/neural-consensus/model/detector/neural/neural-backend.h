@@ -5,6 +5,7 @@
 #include <iosfwd>
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace ns3::forecast
 {
@@ -16,8 +17,10 @@ namespace ns3::neural
 
 class PeerScorer; // peer-scorer.h
 struct StoredModel;
+struct StoredTensor;
 
 enum class Known : uint8_t; // adaptation.h
+struct ClusterTraining;     // cluster-training.h
 struct ModelConfig;         // model-config.h
 struct TrainingConfig;      // training.h
 struct TrainingData;        // training.h
@@ -85,10 +88,16 @@ class Backend
                        const TrainingData& data,
                        std::ostream& out,
                        TrainingObserver& observer) = 0;
+
+    /**
+     * @return the tensors of a trained ClusterNetwork
+     * @throws std::runtime_error or std::invalid_argument in one line
+     */
+    virtual std::vector<StoredTensor> TrainCluster(const ClusterTraining& training) = 0;
 };
 
 /** Changes whenever Backend or what it passes changes; both libraries must agree. */
-constexpr uint32_t BACKEND_ABI = 14;
+constexpr uint32_t BACKEND_ABI = 15;
 
 /** What the library neural-consensus-torch exports, with C linkage. */
 using BackendAbiFunction = uint32_t (*)();

@@ -8,11 +8,14 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <utility>
 #include <vector>
 
 namespace ns3::neural
 {
+
+class ClusterNetwork;
 
 /** An observer and a peer that it watches, by the ids of their hosts. */
 struct PeerPair
@@ -46,6 +49,18 @@ class PeerScorer
     const Calibration& GetCalibration() const
     {
         return m_calibration;
+    }
+
+    /** @return the network that diagnoses slowness and lies for this model; null if it has none */
+    const std::shared_ptr<const ClusterNetwork>& GetClusterNetwork() const
+    {
+        return m_clusterNetwork;
+    }
+
+    /** @param network as GetClusterNetwork() returns it */
+    void SetClusterNetwork(std::shared_ptr<const ClusterNetwork> network)
+    {
+        m_clusterNetwork = std::move(network);
     }
 
     /** Remembers so many peers from now on; nothing is known of those that are new. */
@@ -102,6 +117,9 @@ class PeerScorer
 
     ModelConfig m_config;
     Calibration m_calibration;
+
+  private:
+    std::shared_ptr<const ClusterNetwork> m_clusterNetwork;
 };
 
 } // namespace ns3::neural

@@ -3,6 +3,7 @@
 
 #include "batch-scorer.h"
 #include "child-process.h"
+#include "cluster-network.h"
 #include "model-file.h"
 #include "resolved-detector.h"
 #include "shipped-file.h"
@@ -75,6 +76,11 @@ class PythonScorer : public BatchScorer
         if (const auto like = model.at("reports_like").get<std::string>(); !like.empty())
         {
             m_calibration = ReadModelFile(ModelFileIn(like)).calibration;
+        }
+        if (const auto like = model.at("diagnoses_like").get<std::string>(); !like.empty())
+        {
+            SetClusterNetwork(ClusterNetworkOf(ReadModelFile(ModelFileIn(like))));
+            m_config.profile = GetClusterNetwork() ? Profile::VITALS : m_config.profile;
         }
         for (const nlohmann::json& hold : model.at("holds_s"))
         {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "scorer-factory.h"
 
+#include "cluster-network.h"
 #include "model-file.h"
 #include "model/codec/used-files.h"
 #include "neural-backend.h"
@@ -93,7 +94,9 @@ LoadScorer(const std::string& path, const std::string& device)
     }
     try
     {
-        return isLstm ? LoadBackend().LoadLstm(stored, device) : MakeStreamingScorer(stored);
+        auto scorer = isLstm ? LoadBackend().LoadLstm(stored, device) : MakeStreamingScorer(stored);
+        scorer->SetClusterNetwork(ClusterNetworkOf(stored));
+        return scorer;
     }
     catch (const std::invalid_argument& e)
     {

@@ -16,6 +16,7 @@
 #include "ns3/simulator.h"
 
 #include <algorithm>
+#include <cmath>
 #include <stdexcept>
 
 namespace ns3
@@ -24,6 +25,32 @@ namespace ns3
 NS_LOG_COMPONENT_DEFINE("ClusterDiagnosis");
 
 NS_OBJECT_ENSURE_REGISTERED(ClusterDiagnosis);
+
+namespace
+{
+
+/** @return the odds of `slow` and `pre-failure` together; nothing if a fixed rule has decided */
+std::optional<neural::Slowness>
+SlownessOf(const NeuralVerdict& verdict)
+{
+    if (verdict.reason == neural::ReportReason::DISK_ALARM)
+    {
+        return std::nullopt;
+    }
+    const auto chanceOf = [&verdict](neural::FailureClass failureClass) {
+        return verdict.scores.probability.at(static_cast<std::size_t>(failureClass));
+    };
+    const float chance =
+        chanceOf(neural::FailureClass::SLOW) + chanceOf(neural::FailureClass::PRE_FAILURE);
+    const float odds = std::log(chance / std::max(1 - chance, 0.0F));
+    // A report has added up the evidence of many ticks, each of which may be weak.
+    constexpr float ODDS_OF_REPORT = 4;
+    const float least =
+        neural::HasCause(verdict.failureClass) ? ODDS_OF_REPORT : -neural::CERTAIN_ODDS;
+    return {{std::clamp(odds, least, neural::CERTAIN_ODDS), verdict.scores.cause}};
+}
+
+} // namespace
 
 TypeId
 ClusterDiagnosis::GetTypeId()
@@ -115,7 +142,8 @@ ClusterDiagnosis::AddDetector(uint32_t observer, detection::SuspicionSource& det
     {
         classifier->GetAttribute("Classes", hasClasses);
         merge.SetHolds(classifier->GetHolds());
-        ListenToVerdicts(*classifier, reports);
+        merge.SetWrongReports(classifier->GetSettings().wrongReports);
+        ListenToVerdicts(*classifier, merge);
     }
     const auto take = [&reports,
                        observer,
@@ -165,14 +193,26 @@ ClusterDiagnosis::MergeOf(const std::string& detector)
 }
 
 void
-ClusterDiagnosis::ListenToVerdicts(NeuralFailureDetector& detector, neural::Reports& reports)
+ClusterDiagnosis::ListenToVerdicts(NeuralFailureDetector& detector, neural::IncidentMerge& merge)
 {
-    const auto take = [&detector, &reports](const NeuralVerdict& verdict) {
+    neural::Reports& reports = merge.GetReports();
+    const auto network = detector.GetClusterNetwork();
+    neural::LearnedOdds* learned =
+        network ? &merge.UseNetwork(*network, ToNanos(detector.GetObserver()->GetTickInterval()))
+                : nullptr;
+    const auto take = [&detector, &reports, learned](const NeuralVerdict& verdict) {
         using neural::FailureClass;
         const neural::Nanos time = ToNanos(verdict.time);
-        reports.Take(time,
-                     {verdict.target, verdict.observer},
-                     {verdict.failureClass, verdict.cause});
+        const neural::Path path{verdict.target, verdict.observer};
+        reports.Take(time, path, {verdict.failureClass, verdict.cause}, SlownessOf(verdict));
+        if (learned)
+        {
+            const NeuralObserver& observer = *detector.GetObserver();
+            learned->TakeRow(time,
+                             path,
+                             observer.GetRow(verdict.target),
+                             observer.HasDiskAlarm(verdict.target));
+        }
         const bool isHeard = verdict.failureClass != FailureClass::CRASHED &&
                              verdict.failureClass != FailureClass::PARTITIONED;
         if (neural::ResourceTrends& trends = reports.TrendsOf(verdict.target);

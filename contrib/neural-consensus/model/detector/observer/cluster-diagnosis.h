@@ -25,7 +25,6 @@ namespace neural
 {
 class Contacts;
 class IncidentMerge;
-class Reports;
 struct SignOfLife;
 } // namespace neural
 
@@ -96,7 +95,7 @@ class ClusterDiagnosis : public Object
 
   private:
     neural::IncidentMerge& MergeOf(const std::string& detector);
-    void ListenToVerdicts(NeuralFailureDetector& detector, neural::Reports& reports);
+    void ListenToVerdicts(NeuralFailureDetector& detector, neural::IncidentMerge& merge);
     void OnSignOfLife(const neural::SignOfLife& sign);
     void ScheduleStep();
     void Step();

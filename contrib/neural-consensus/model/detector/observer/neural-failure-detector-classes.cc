@@ -133,6 +133,12 @@ NeuralFailureDetector::GetHolds() const
     return holds;
 }
 
+std::shared_ptr<const neural::ClusterNetwork>
+NeuralFailureDetector::GetClusterNetwork() const
+{
+    return m_service->GetScorer().GetClusterNetwork();
+}
+
 std::optional<NeuralVerdict>
 NeuralFailureDetector::GetVerdict(uint32_t target) const
 {

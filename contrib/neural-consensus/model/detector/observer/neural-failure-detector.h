@@ -37,6 +37,7 @@ class ObserverRecord;
 namespace neural
 {
 class ClassReporter;
+class ClusterNetwork;
 class Unfamiliarity;
 } // namespace neural
 
@@ -146,6 +147,9 @@ class NeuralFailureDetector : public Object,
 
     /** @return the holds of its incidents: those of the model, unless keys override them */
     neural::Holds GetHolds() const;
+
+    /** @return the network of its model that diagnoses the cluster; null if there is none */
+    std::shared_ptr<const neural::ClusterNetwork> GetClusterNetwork() const;
 
     /**
      * The anomaly score of a peer has crossed GetAnomalyThreshold().

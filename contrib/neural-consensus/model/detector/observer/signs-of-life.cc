@@ -34,9 +34,7 @@ ListenToSignsOfLife(HeartbeatMonitor& monitor,
                   server,
                   arrival.peer,
                   arrival.roundTrip,
-                  arrival.status.settled,
-                  0,
-                  arrival.waited});
+                  arrival.status.settled});
     };
     monitor.TraceConnectWithoutContext("Liveness", Callback<void, uint32_t, bool>(start));
     monitor.TraceConnectWithoutContext("Tx", Callback<void, uint32_t, uint32_t, uint64_t>(send));

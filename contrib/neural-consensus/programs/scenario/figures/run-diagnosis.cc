@@ -147,6 +147,30 @@ RunDiagnosis::EventsOfOracle(const faults::FaultLabeller& labels, neural::TimeSp
     return events;
 }
 
+judge::RemovedTimes
+RunDiagnosis::RemovedUntil(faults::Nanos end) const
+{
+    judge::RemovedTimes removed;
+    for (uint32_t server = 1; server <= m_observation.Monitors().size(); ++server)
+    {
+        for (const neural::TimeSpan span : m_removals.SpansOf(server))
+        {
+            removed[server].Add({span.start, std::min(span.end, end)});
+        }
+    }
+    return removed;
+}
+
+std::vector<judge::TrueFact>
+RunDiagnosis::FactsOfFaults(const faults::FaultLabeller& labels, neural::TimeSpan run) const
+{
+    return judge::FactsOfFaults(labels.History().Log(),
+                                RemovedUntil(run.end),
+                                WatchedPaths(m_observation),
+                                labels.History().Options(),
+                                run);
+}
+
 std::vector<IncidentTable>
 RunDiagnosis::Judge(const faults::FaultLabeller& labels,
                     const judge::NaturalSilences& silences,
@@ -158,14 +182,7 @@ RunDiagnosis::Judge(const faults::FaultLabeller& labels,
     {
         return tables;
     }
-    judge::RemovedTimes removed;
-    for (uint32_t server = 1; server <= labels.History().Options().servers; ++server)
-    {
-        for (const neural::TimeSpan span : m_removals.SpansOf(server))
-        {
-            removed[server].Add({span.start, std::min(span.end, run.end)});
-        }
-    }
+    const judge::RemovedTimes removed = RemovedUntil(run.end);
     const judge::ClusterTruth
         truth(labels, silences, WatchedPaths(m_observation), m_profile, run, removed, congestion);
     for (const std::string& label : m_detectors)

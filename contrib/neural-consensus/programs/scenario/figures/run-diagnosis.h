@@ -36,7 +36,12 @@ class RunDiagnosis
                                      const std::vector<judge::Congestion>& congestion,
                                      neural::TimeSpan run) const;
 
+    /** @return the episodes of the run's faults, as the judge sees them */
+    std::vector<judge::TrueFact> FactsOfFaults(const faults::FaultLabeller& labels,
+                                               neural::TimeSpan run) const;
+
   private:
+    judge::RemovedTimes RemovedUntil(faults::Nanos end) const;
     void OnMembership(uint32_t server, const MembershipChange& change);
     std::vector<IncidentEvent> EventsOfOracle(const faults::FaultLabeller& labels,
                                               neural::TimeSpan run) const;

@@ -67,6 +67,7 @@ ChooseFiles(ScenarioOptions& options)
         {"incident-log.csv", hasClasses || options.diagnosesAll},
         {"incident-spells.csv", hasClasses || options.diagnosesAll},
         {"congestion.csv", hasClasses || options.diagnosesAll},
+        {"states.csv", options.Writes("observations.csv")},
         {"reasons.csv", WantsDetector(options.detectors, DetectorKind::NEURAL)},
         {"servers/", options.areReal},
         {"heartbeats.csv", hasReport},

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: MIT
+#ifndef LEARNED_ODDS_H
+#define LEARNED_ODDS_H
+
+#include "cluster-odds.h"
+#include "cluster-view.h"
+#include "model/detector/neural/cluster-network.h"
+
+namespace ns3::neural
+{
+
+/**
+ * Has a ClusterNetwork judge the latest rows of all observers.
+ *
+ * If three or more observers watch a server, its odds cannot rise far above those that the second
+ * most alarming of their rows gives alone. So one faulty observer cannot open an incident about it.
+ * The features hide what most disks share, so the DiskAlarm of most observers counts as certain.
+ */
+class LearnedOdds
+{
+  public:
+    /** @param tick the time between two rows of a pair */
+    LearnedOdds(ClusterNetwork network, Nanos tick);
+
+    /** Takes the features that the receiver of a path has of its sender, and its DiskAlarm. */
+    void TakeRow(Nanos time, Path path, const std::vector<float>& row, bool hasDiskAlarm = false);
+
+    /** To be called at each step of the diagnosis. */
+    const ClusterOdds& Step(const ClusterView& view);
+
+  private:
+    struct LatestRow
+    {
+        Nanos time{};
+        std::vector<float> features;
+        bool hasDiskAlarm{false};
+    };
+
+    ClusterNetwork m_network;
+    Nanos m_tick;
+    std::map<Path, LatestRow> m_rows;
+    Nanos m_lastStep{};
+    std::size_t m_steps{0}; //!< with any rows
+    ClusterOdds m_odds{{}, {}, true};
+};
+
+} // namespace ns3::neural
+
+#endif /* LEARNED_ODDS_H */
