@@ -2,7 +2,9 @@
 // What the cluster network is told about a run of four servers.
 #include "model/detector/learning/cluster-batch.h"
 
+#include <algorithm>
 #include <gtest/gtest.h>
+#include <span>
 
 namespace
 {
