@@ -97,7 +97,8 @@ rule train_model:
 rule train_cluster_network:
     input:
         model="results/{models}/vitals/classifier.ncm",
-        shards=lambda wildcards: shards_of(MODELS[wildcards.models]["cluster"]["corpus"], **WITH_FAULTS),
+        shards=lambda wildcards: shards_of(MODELS[wildcards.models]["cluster"]["corpus"], splits=["train"],
+                                           parts=WITH_FAULTS["parts"]),
     output:
         model="results/{models}/cluster-network.ncm",
     params:
