@@ -19,7 +19,7 @@ namespace ns3::neural
 class LearnedOdds
 {
   public:
-    /** @param tick the time between two rows of a pair */
+    /** The tick is the time between two rows of a pair. */
     LearnedOdds(ClusterNetwork network, Nanos tick);
 
     /** Takes the features that the receiver of a path has of its sender, and its DiskAlarm. */
