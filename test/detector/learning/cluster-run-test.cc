@@ -46,7 +46,7 @@ LabelledWith(const std::vector<TrueState>& states)
 char
 SignOf(ClusterRun::Label label)
 {
-    return label == ClusterRun::ANY ? '?' : label == ClusterRun::YES ? 'X' : '.';
+    return label == ClusterRun::ANY ? '?' : label == ClusterRun::YES ? '#' : '.';
 }
 
 /** @return a sign for each second */
@@ -91,7 +91,7 @@ TEST(ClusterRun, AFaultIsLabelledForItsServerAndCauseUnlessItIsHidden)
 {
     const ClusterRun run = LabelledWith(
         {{2500ms, 12s, "disk", 2, 0, "fault"}, {5500ms, 7200ms, "paused", 2, 0, "fault"}});
-    EXPECT_EQ(OverTime(run, 2, OutputOf(FailureCause::DISK)), "...XXX??XXXXX????.............");
+    EXPECT_EQ(OverTime(run, 2, OutputOf(FailureCause::DISK)), "...###??#####????.............");
     EXPECT_EQ(OverTime(run, 2, OutputOf(FailureCause::MEMORY)), std::string(30, '.'));
     EXPECT_EQ(OverTime(run, 3, OutputOf(FailureCause::DISK)), std::string(30, '.'));
 }
@@ -100,7 +100,7 @@ TEST(ClusterRun, OnlyTheLastSecondsBeforeAnExhaustionCallForAWarning)
 {
     EXPECT_EQ(
         OverTime(LabelledWith({{500ms, 15500ms, "memory", 1, 0, "exhaustion"}}), 1, WARNING_OUTPUT),
-        ".???????XXXXXXXX????..........");
+        ".???????########????..........");
     EXPECT_EQ(
         OverTime(LabelledWith({{500ms, 15500ms, "memory", 1, 0, "fault"}}), 1, WARNING_OUTPUT),
         std::string(30, '.'));
@@ -108,10 +108,10 @@ TEST(ClusterRun, OnlyTheLastSecondsBeforeAnExhaustionCallForAWarning)
 
 TEST(ClusterRun, SlowPathsAreAServersLinkOnlyIfMostOfItsPathsMeetThere)
 {
-    EXPECT_EQ(LinksWithSlow({{2, 0}}), ".X.. ......");
-    EXPECT_EQ(LinksWithSlow({{2, 1}}), ".... X.....");
-    EXPECT_EQ(LinksWithSlow({{2, 1}, {2, 3}}), ".X.. ?..?..");
-    EXPECT_EQ(LinksWithSlow({{1, 3}, {1, 4}, {2, 3}, {2, 4}}), ".... .XXXX.");
+    EXPECT_EQ(LinksWithSlow({{2, 0}}), ".#.. ......");
+    EXPECT_EQ(LinksWithSlow({{2, 1}}), ".... #.....");
+    EXPECT_EQ(LinksWithSlow({{2, 1}, {2, 3}}), ".#.. ?..?..");
+    EXPECT_EQ(LinksWithSlow({{1, 3}, {1, 4}, {2, 3}, {2, 4}}), ".... .####.");
 }
 
 TEST(ClusterRun, UsualSlownessIsHealthyAndAFullQueueMayBeEither)
