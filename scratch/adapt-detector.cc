@@ -3,17 +3,15 @@
 //   adapt-detector --model=neural --data=results/runs --out=adapted.ncm
 
 #include "model/codec/text-values.h"
-#include "model/detector/learning/adaptation.h"
-#include "model/detector/learning/cluster-training.h"
+#include "model/detector/learning/fine-tuning.h"
 #include "model/detector/learning/forecast-trainer.h"
 #include "model/detector/learning/run-reader.h"
-#include "model/detector/learning/training.h"
-#include "model/detector/learning/window-dataset.h"
-#include "model/detector/neural/cluster-network.h"
 #include "model/detector/neural/model-file.h"
 #include "model/detector/neural/neural-backend.h"
 #include "model/detector/neural/resolved-detector.h"
+#include "model/detector/neural/scorer-factory.h"
 #include "programs/files/atomic-file.h"
+#include "programs/files/rehearsal-runs.h"
 #include "programs/options/allow-code.h"
 #include "programs/options/option-kinds.h"
 #include "programs/options/pass-progress.h"
@@ -27,6 +25,7 @@
 #include <algorithm>
 #include <boost/program_options.hpp>
 #include <expected>
+#include <filesystem>
 #include <format>
 #include <iomanip>
 #include <iostream>
@@ -54,27 +53,32 @@ struct Options
     std::string cluster;
     std::string only;
     std::vector<std::string> rehearsed;
-    double rehearsalWeight{1};
-    std::string averageWith;
     std::vector<std::string> holds;
     std::string split{"train"};
     std::string out;
     std::string card;
-    WholeNumber episodes{0};
-    WholeNumber epochs{10};
-    WholeNumber windowsPerEpoch{5000};
-    bool freezeEncoder{false};
-    bool allLayers{false};
-    bool fromScratch{false};
-    bool weightsOnly{false};
-    double inputNoise{0};
-    bool allWindows{false};
-    std::optional<double> learningRate;
-    WholeNumber seed{1};
-    std::string device{"cpu"};
+    FineTuning::Settings tuning;
     bool checksOnly{false};
+    bool showsRehearsal{false};
     bool quiet{false};
 };
+
+/** @return the value of an option whose default follows from the data */
+template <typename Given, typename Value>
+po::typed_value<Given>*
+Into(Value& value, const char* name)
+{
+    return po::value<Given>()->value_name(name)->notifier([&value](const Given& given) {
+        if constexpr (std::is_same_v<Given, WholeNumber>)
+        {
+            value = given.value;
+        }
+        else
+        {
+            value = given;
+        }
+    });
+}
 
 po::options_description
 Describe(Options& options)
@@ -82,9 +86,11 @@ Describe(Options& options)
     po::options_description all(
         "Usage: adapt-detector --model=FILE --recording=FILE|--data=DIR... --out=FILE "
         "[option]...\n"
-        "Adapts a trained detector to another deployment, from recordings of it. It does not "
-        "check\nthat the new model is better: neural-consensus adapt does",
+        "Adapts a trained detector to another deployment, from recordings of it. It rehearses "
+        "other runs,\nso that the model does not forget, but only neural-consensus adapt checks "
+        "that it is better",
         100);
+    FineTuning::Settings& tuning = options.tuning;
     auto add = all.add_options();
     add("help", "show this help and exit; --version shows the version");
     add("config",
@@ -100,9 +106,6 @@ Describe(Options& options)
     add("cluster",
         po::value(&options.cluster)->value_name("FILE"),
         "a model file whose cluster network replaces that of --model, or none to remove it");
-    add("average-with",
-        po::value(&options.averageWith)->value_name("FILE"),
-        "the model from which --model was fine-tuned: its weights go halfway back");
     add("hold",
         po::value(&options.holds)->value_name("[CAUSE=]TIME"),
         "how long slowness has to last until it is an incident, for all causes or for processor, "
@@ -118,20 +121,24 @@ Describe(Options& options)
     add("known",
         po::value(&options.known)->value_name("WHAT")->default_value(options.known),
         "what is known about the data. labels: fine-tunes the model on labels.csv. healthy: it has "
-        "no faults; calibrates the anomaly score, and raises the threshold of each class that is "
-        "reported wrongly. nothing: "
-        "estimates the frequency of each class. auto needs labels: labels if these show a "
-        "fault, otherwise healthy");
+        "no faults; fine-tunes the model on that, calibrates the anomaly score, and raises the "
+        "threshold of each class that is still reported wrongly. nothing: estimates the frequency "
+        "of each class. auto needs labels: labels if these show a fault, otherwise healthy");
     add("only",
         po::value(&options.only)->value_name("PART"),
         "classifier or cluster: train only this network on --data. With cluster and "
         "--from-scratch, any model of the profile vitals gets a new cluster network");
     add("rehearse",
         po::value(&options.rehearsed)->value_name("DIR"),
-        "runs as for --data, any number, on which the cluster network keeps its outputs");
+        "runs as for --data, any number, on which the model keeps its outputs: best those of its "
+        "own training, or none. By default, varied runs are simulated once, and kept in 300 MB of "
+        "~/.cache/neural-consensus or XDG_CACHE_HOME");
     add("rehearsal-weight",
-        po::value(&options.rehearsalWeight)->value_name("X")->default_value(1),
-        "of these runs in the loss, beside those of --data");
+        po::value(&tuning.rehearsalWeight)->value_name("X")->default_value(1),
+        "multiplies the weight of these runs, which falls as --data gets longer");
+    add("show-rehearsal",
+        po::bool_switch(&options.showsRehearsal),
+        "only print the folder of the default runs to rehearse, and simulate them if need be");
     add("out", po::value(&options.out)->value_name("FILE"), "the model file to write");
     add("card",
         po::value(&options.card)->value_name("FILE"),
@@ -140,49 +147,36 @@ Describe(Options& options)
         po::value(&options.split)->value_name("NAME")->default_value(options.split),
         "which runs of a corpus: train, validation or test");
     add("episodes",
-        po::value(&options.episodes)->value_name("N")->default_value(options.episodes),
+        Into<WholeNumber>(tuning.episodes, "N"),
         "with labels: train only the classifier, on this many episodes of each class, drawn at "
-        "random; 0 for all");
-    add("all-windows",
-        po::bool_switch(&options.allWindows),
-        "with labels: also train on faults that are not identifiable, as for the default models");
+        "random; by default on all");
     add("epochs",
-        po::value(&options.epochs)->value_name("N")->default_value(options.epochs),
-        "epochs for the layers behind the encoder, and then as many for all layers, 1 to 100000; "
-        "the forecast takes 100 steps in each, and the cluster network has one stage");
+        Into<WholeNumber>(tuning.epochs, "N"),
+        "1 to 100000; by default fewer as --data gets longer. The forecast takes 100 steps in each "
+        "of its 10");
     add("freeze-encoder",
-        po::bool_switch(&options.freezeEncoder),
+        po::bool_switch(&tuning.freezeEncoder),
         "train only the layers behind the encoder: the classifier, and the decoder if there is "
         "one");
-    add("all-layers",
-        po::bool_switch(&options.allLayers),
-        "train all layers in one stage, from the full learning rate down to 0");
     add("from-scratch",
-        po::bool_switch(&options.fromScratch),
-        "as --all-layers, but from random weights, and without a cluster network: the baseline "
-        "of transfer learning");
-    add("weights-only",
-        po::bool_switch(&options.weightsOnly),
-        "with labels: train on all data without validation, and keep the model's report rules, "
-        "offsets and scaling of the inputs");
+        po::bool_switch(&tuning.fromScratch),
+        "begin with random weights, without a rehearsal and a cluster network: the baseline of "
+        "transfer learning");
     add("windows-per-epoch",
-        po::value(&options.windowsPerEpoch)
-            ->value_name("N")
-            ->default_value(options.windowsPerEpoch),
-        "of an lstm-autoencoder: windows drawn for an epoch at most, 1 to 100000000");
+        Into<WholeNumber>(tuning.windowsPerEpoch, "N"),
+        "of an lstm-autoencoder: windows drawn for an epoch at most, 1 to 100000000; by default "
+        "1000 for each minute of --data");
     add("learning-rate",
-        po::value<double>()->value_name("X")->notifier(
-            [&options](double rate) { options.learningRate = rate; }),
-        "of the forecast (0.0003), and of the layers behind the encoder (0.001); all layers get a "
-        "tenth of it, and the cluster network a quarter, or from scratch all of it (0.004)");
+        Into<double>(tuning.learningRate, "X"),
+        "of the forecast (0.0003) and the classifier (0.001); the cluster network gets half of the "
+        "classifier's, or from scratch all of it (0.004)");
     add("input-noise",
-        po::value(&options.inputNoise)->value_name("X")->default_value(0),
-        "deviation of random offsets on the classifier's normalised features, 0 to 10");
-    add("seed",
-        po::value(&options.seed)->value_name("N")->default_value(options.seed),
-        "seed of the random sampling");
+        Into<double>(tuning.inputNoise, "X"),
+        "deviation of random offsets on the normalised features, 0 to 10; by default 0.2 for the "
+        "classifier, and 0.05 for the cluster network");
+    add("seed", Into<WholeNumber>(tuning.seed, "N"), "of the random sampling; by default 1");
     add("device",
-        po::value(&options.device)->value_name("NAME")->default_value(options.device),
+        po::value(&tuning.device)->value_name("NAME")->default_value(tuning.device),
         "where the classifier trains: cpu, or cuda for a GPU");
     add("check",
         po::bool_switch(&options.checksOnly),
@@ -197,8 +191,8 @@ WriteCard(const Options& options, const std::vector<std::string>& done, std::ost
 {
     const Calibration calibration = ReadModelFile(options.out).calibration;
     out << "# `" << options.out << "`\n\nMade from `" << options.model
-        << "` by `adapt-detector`, with " << options.epochs << " epochs and seed " << options.seed
-        << ". It " << codec::Join(done) << ":\n\n";
+        << "` by `adapt-detector`, with the seed " << options.tuning.seed << ". It "
+        << codec::Join(done) << ":\n\n";
     for (const auto* paths : {&options.heartbeats, &options.data})
     {
         for (const std::string& path : *paths)
@@ -242,7 +236,7 @@ AdaptToHeartbeats(const Options& options, StoredModel& model)
     {
         std::vector<forecast::Observed> more = ReadPaths(path);
         std::move(more.begin(), more.end(), std::back_inserter(paths));
-        recordings.push_back(ReadSamples(path, SAMPLES, options.seed.value));
+        recordings.push_back(ReadSamples(path, SAMPLES, options.tuning.seed));
         if (recordings.back().Count() < FEWEST)
         {
             throw std::invalid_argument(path + ": " + std::to_string(recordings.back().Count()) +
@@ -251,52 +245,61 @@ AdaptToHeartbeats(const Options& options, StoredModel& model)
         }
     }
     forecast::ForecastTraining training;
-    training.steps = 100 * options.epochs.value;
-    training.learningRate = options.learningRate.value_or(3e-4);
-    training.seed = options.seed.value;
+    training.steps = 100 * options.tuning.epochs.value_or(10);
+    training.learningRate = options.tuning.learningRate.value_or(3e-4);
+    training.seed = options.tuning.seed;
     training.progress = WatchPass(options.quiet, "learning");
     model.forecast =
-        options.fromScratch
+        options.tuning.fromScratch
             ? forecast::ForecastFromScratch(std::move(recordings), paths, training)
             : forecast::AdaptForecast(*model.forecast, std::move(recordings), paths, training);
     return "adapted to " + std::to_string(options.heartbeats.size()) + " recording(s)";
 }
 
-WindowDataset
-ReadData(const Options& options, const ModelConfig& model, bool labelled)
+/** Without `wantsLabels`, the runs of folders get those that they have. */
+void
+ForEachRun(const Options& options,
+           const std::vector<std::string>& paths,
+           Profile profile,
+           std::optional<bool> wantsLabels,
+           const std::function<void(CorpusRun run, bool hasLabels)>& take)
 {
-    DatasetOptions datasetOptions;
-    datasetOptions.window = model.window;
-    datasetOptions.profile = model.profile;
-    datasetOptions.features = model.Inputs();
-    datasetOptions.labelled = labelled;
-    WindowDataset dataset(datasetOptions);
-#ifdef NC_HAVE_HDF5
-    AddRuns(dataset, options.data, {options.split});
-#else
-    for (const std::string& run : FindRuns(options.data))
+    for (const std::string& path : paths)
     {
-        dataset.AddRun(run);
-    }
+#ifdef NC_HAVE_HDF5
+        if (ForEachShard(path, {options.split}, [&](CorpusRun run) { take(std::move(run), true); }))
+        {
+            continue;
+        }
 #endif
-    return dataset;
+        for (const std::string& folder : FindRuns({path}))
+        {
+            const bool hasLabels =
+                wantsLabels.value_or(std::filesystem::exists(folder + "/labels.csv"));
+            take(ReadRun(folder, profile, DatasetOptions().maxRows, hasLabels), hasLabels);
+        }
+    }
 }
 
 /** @return whether the labels show a fault, or else why they cannot be read */
 std::expected<bool, std::string>
 ShowsFaults(const Options& options)
 {
+    bool showsFaults = false;
+    const auto look = [&showsFaults](const CorpusRun& run, bool /* hasLabels */) {
+        showsFaults = showsFaults || std::ranges::any_of(run.rows, [](const CorpusRow& row) {
+                          return row.label.value_or(FailureClass::HEALTHY) != FailureClass::HEALTHY;
+                      });
+    };
     try
     {
-        const WindowDataset dataset = ReadData(options, ModelConfig(), true);
-        return std::any_of(
-            dataset.Windows().begin(),
-            dataset.Windows().end(),
-            [](const auto& window) { return window.label != FailureClass::HEALTHY; });
+        ForEachRun(options, options.data, Profile::CORE, true, look);
+        return showsFaults;
     }
     catch (const std::runtime_error& error)
     {
-        ReadData(options, ModelConfig(), false); // throws if the labels are not the cause
+        // This throws if the labels are not the cause.
+        ForEachRun(options, options.data, Profile::CORE, false, look);
         return std::unexpected(error.what());
     }
 }
@@ -343,142 +346,102 @@ ReplaceClusterNetwork(const Options& options, StoredModel& model)
     return "took the cluster network of " + options.cluster;
 }
 
-/** Runs without labels count as healthy. Those of earlier versions are left out. */
-std::vector<ClusterRun>
-ReadClusterRuns(const Options& options,
-                const std::vector<std::string>& paths,
-                const Normaliser& normaliser,
-                bool labelled)
+FineTuning::Settings
+SettingsOf(const Options& options, const StoredModel& model)
 {
-    constexpr std::size_t MOST_ROWS = 12'000'000;
-    std::vector<ClusterRun> runs;
-    const auto take = [&](CorpusRun run) {
-        run.states = labelled ? run.states : std::vector<TrueState>();
-        if (std::optional<ClusterRun> usable = ToClusterRun(run, normaliser))
-        {
-            runs.push_back(*std::move(usable));
-        }
-    };
-    for (const std::string& path : paths)
+    FineTuning::Settings settings = options.tuning;
+    const bool isOfCluster = options.only == "cluster";
+    settings.known = isOfCluster && options.known == "auto" ? Known::LABELS : WhatIsKnown(options);
+    settings.tunesClassifier = !isOfCluster;
+    settings.tunesCluster =
+        isOfCluster || (options.only.empty() && !model.cluster.empty() && settings.episodes == 0 &&
+                        !settings.fromScratch && !settings.freezeEncoder);
+    if ((settings.fromScratch && settings.known != Known::LABELS) ||
+        (isOfCluster && settings.known == Known::NOTHING))
     {
-#ifdef NC_HAVE_HDF5
-        if (ForEachShard(path, {options.split}, take))
-        {
-            continue;
-        }
-#endif
-        for (const std::string& folder : FindRuns({path}))
-        {
-            take(ReadRun(folder, Profile::VITALS, MOST_ROWS, labelled));
-        }
+        throw std::invalid_argument(std::string(isOfCluster ? "--only=cluster" : "--from-scratch") +
+                                    ": expected runs with faults and their labels");
     }
-    return runs;
-}
-
-/** Healthy runs alone would teach it that nothing is ever slow. */
-bool
-TrainsClusterNetwork(const Options& options, Known known, const StoredModel& model)
-{
-    const bool canLearn =
-        known == Known::LABELS || (known == Known::HEALTHY && !options.rehearsed.empty());
-    if (options.only != "cluster")
-    {
-        return canLearn && options.only.empty() && options.episodes.value == 0 &&
-               !options.fromScratch && !options.freezeEncoder && !model.cluster.empty();
-    }
-    if (!canLearn)
-    {
-        throw std::invalid_argument("--only=cluster: expected runs with labels, or healthy ones "
-                                    "and --rehearse");
-    }
-    if (model.config.Inputs() != FeatureNames(Profile::VITALS) ||
-        (model.cluster.empty() && !options.fromScratch))
+    if (isOfCluster && (model.config.Inputs() != FeatureNames(Profile::VITALS) ||
+                        (model.cluster.empty() && !settings.fromScratch)))
     {
         throw std::invalid_argument("--only=cluster: expected a model with a cluster network, or "
                                     "--from-scratch and one with all features of vitals");
     }
-    return true;
+    settings.tunesCluster = settings.tunesCluster && settings.known != Known::NOTHING;
+    return settings;
 }
 
-/** Trains the model's cluster network, or a new one. @return what was done */
-std::string
-AdaptClusterNetwork(const Options& options, Known known, StoredModel& model)
+std::vector<std::string>
+RunsToRehearse(const Options& options, Known known)
 {
-    ClusterTraining training;
-    training.start = options.fromScratch ? std::vector<StoredTensor>() : model.cluster;
-    training.normaliser =
-        model.cluster.empty() ? model.normaliser : NormaliserOfCluster(model.cluster);
-    training.runs =
-        ReadClusterRuns(options, options.data, training.normaliser, known == Known::LABELS);
-    if (training.runs.empty() && options.only == "cluster")
+    const bool wantsNone = options.rehearsed == std::vector<std::string>{"none"};
+    if (wantsNone && known == Known::HEALTHY)
     {
-        throw std::invalid_argument("--only=cluster: expected runs with states.csv, which a run "
-                                    "writes with --observations --profile=vitals");
+        throw std::invalid_argument("--rehearse=none: healthy runs alone would teach the model "
+                                    "that nothing ever fails: expected runs to rehearse");
     }
-    if (training.runs.empty())
+    if (wantsNone || options.tuning.fromScratch || known == Known::NOTHING)
     {
-        return "kept its cluster network, since no run has states.csv and all features";
+        return {};
     }
-    training.rehearsed = ReadClusterRuns(options, options.rehearsed, training.normaliser, false);
-    if (training.rehearsed.empty() && !options.rehearsed.empty())
-    {
-        throw std::invalid_argument("--rehearse: expected runs with all features of vitals");
-    }
-    training.rehearsalWeight = options.rehearsalWeight;
-    training.epochs = options.epochs.value;
-    training.learningRate = options.fromScratch ? options.learningRate.value_or(4e-3)
-                                                : options.learningRate.value_or(1e-3) / 4;
-    training.inputNoise = options.inputNoise;
-    training.seed = options.seed.value;
-    training.device = options.device;
-    PassProgress progress(options.quiet, "trained");
-    training.progress = [&](std::size_t step, std::size_t steps, double loss) {
-        progress.Show(step, steps, ", loss " + std::to_string(loss));
-    };
-    model.cluster = LoadBackend().TrainCluster(training);
-    return std::format("trained its cluster network on {} run(s)", training.runs.size());
+    return options.rehearsed.empty()
+               ? std::vector{RehearsalRuns(WatchPass(options.quiet, "simulating runs to rehearse"))}
+               : options.rehearsed;
 }
 
-/** Adapts the classifier, and writes the model. @return what was done */
-std::string
-AdaptToRuns(const Options& options,
-            Known known,
-            const TrainingConfig& training,
-            StoredModel model,
-            std::ostream& out)
+/** Has the model learn from --data, and writes it. @return what was done */
+std::vector<std::string>
+AdaptToRuns(const Options& options, const StoredModel& model, std::ostream& out)
 {
-    if ((options.fromScratch || options.weightsOnly) && known != Known::LABELS)
+    const FineTuning::Settings settings = SettingsOf(options, model);
+    FineTuning tuning(model, settings);
+    ForEachRun(
+        options,
+        options.data,
+        model.config.profile,
+        settings.known == Known::LABELS,
+        [&tuning](CorpusRun run, bool /* hasLabels */) { tuning.AddTarget(std::move(run)); });
+    const std::vector<std::string> rehearsed = RunsToRehearse(options, settings.known);
+    ForEachRun(options,
+               rehearsed,
+               model.config.profile,
+               std::nullopt,
+               std::bind_front(&FineTuning::Rehearse, &tuning));
+    std::vector<std::string> done;
+    if (settings.tunesCluster)
     {
-        const std::string option = options.fromScratch ? "--from-scratch" : "--weights-only";
-        throw std::invalid_argument(option + ": expected runs with faults and their labels");
+        PassProgress progress(options.quiet, "cluster network");
+        const std::size_t runs = tuning.TuneCluster([&](auto step, auto steps, double loss) {
+            progress.Show(step, steps, ", loss " + std::to_string(loss));
+        });
+        if (runs == 0 && !settings.tunesClassifier)
+        {
+            throw std::invalid_argument("--only=cluster: expected runs with states.csv, which a "
+                                        "run writes with --observations --profile=vitals");
+        }
+        done.push_back(runs > 0 ? std::format("trained its cluster network on {} run(s)", runs)
+                                : "kept its cluster network, since no run has states.csv and all "
+                                  "features");
     }
-    const WindowDataset dataset = ReadData(options, model.config, known == Known::LABELS);
-    TrainingData data = WindowsToAdaptTo(dataset, options.allWindows);
-    if (known == Known::LABELS && options.episodes.value > 0)
+    if (!settings.tunesClassifier)
     {
-        KeepEpisodes(data, options.episodes.value, options.seed.value);
+        out << EncodeModelFile(tuning.Model());
+        return done;
     }
-    const bool learns = known == Known::LABELS ||
-                        (known == Known::HEALTHY && model.config.type != ModelType::STREAMING);
-    const bool wantsValidation = learns && !options.weightsOnly;
-    const bool isValidated = wantsValidation && HoldOut(data);
-    if (wantsValidation && !isValidated)
-    {
-        std::cerr << "adapt-detector: too little data to hold any out, so the validation scores "
-                     "are those of the training"
-                  << std::endl;
-    }
-    const auto observer = options.quiet ? std::make_unique<TrainingObserver>()
-                                        : std::make_unique<TrainingProgress>(training.epochs);
-    LoadBackend().Adapt(std::move(model), known, training, data, out, *observer);
-    return "adapted to " + std::to_string(data.training.size()) + " windows of " +
-           std::to_string(dataset.RunCount()) +
-           " run(s) with --known=" + KnownNames()[static_cast<std::size_t>(known)] +
-           (options.freezeEncoder ? " --freeze-encoder" : "") +
-           (options.fromScratch ? " --from-scratch" : "") +
-           (options.weightsOnly ? " --weights-only" : "") +
-           (isValidated ? ", validated on " + std::to_string(data.validation.size()) + " others"
-                        : "");
+    const auto observer =
+        options.quiet ? std::make_unique<TrainingObserver>()
+                      : std::make_unique<TrainingProgress>(tuning.ClassifierTraining().epochs);
+    const std::size_t windows =
+        tuning.TuneClassifier(*LoadScorer(ModelFileIn(options.model), "cpu"), out, *observer);
+    done.push_back(std::format("adapted to {} windows of {:.1f} minutes with --known={}{}{}{}",
+                               windows,
+                               tuning.Minutes(),
+                               KnownNames()[static_cast<std::size_t>(settings.known)],
+                               settings.freezeEncoder ? " --freeze-encoder" : "",
+                               settings.fromScratch ? " --from-scratch" : "",
+                               rehearsed.empty() ? "" : " and a rehearsal"));
+    return done;
 }
 
 void
@@ -491,10 +454,8 @@ CheckOutputs(const Options& options)
     files.Read(options.rehearsed, {".h5"});
     files.Write("out", options.out);
     // --out may update these.
-    files.Read({ModelFileIn(options.model),
-                ModelFileIn(options.forecast),
-                ModelFileIn(options.cluster),
-                ModelFileIn(options.averageWith)});
+    files.Read(
+        {ModelFileIn(options.model), ModelFileIn(options.forecast), ModelFileIn(options.cluster)});
     files.Write("card", options.card);
 }
 
@@ -508,18 +469,23 @@ AdaptDetector(int argc, char* argv[])
         std::cout << described;
         return 0;
     }
-    if (options.checksOnly || options.device != "cpu")
+    if (options.checksOnly || options.tuning.device != "cpu")
     {
-        LoadBackend().RequireDevice(options.device);
+        LoadBackend().RequireDevice(options.tuning.device);
     }
     if (options.checksOnly)
     {
         return 0;
     }
+    if (options.showsRehearsal)
+    {
+        std::cout << RehearsalRuns(WatchPass(options.quiet, "simulating runs to rehearse")) << '\n';
+        return 0;
+    }
     RequireOption(!options.model.empty(), "model");
     RequireOption(!options.data.empty() || !options.heartbeats.empty() ||
-                      !options.forecast.empty() || !options.averageWith.empty() ||
-                      !options.holds.empty() || !options.cluster.empty(),
+                      !options.forecast.empty() || !options.holds.empty() ||
+                      !options.cluster.empty(),
                   "data");
     RequireOption(!options.out.empty(), "out");
     if (!options.holds.empty() && !options.data.empty())
@@ -531,31 +497,21 @@ AdaptDetector(int argc, char* argv[])
     {
         throw std::invalid_argument("--only: expected classifier or cluster, not " + options.only);
     }
-    if (!(options.rehearsalWeight > 0) || (options.fromScratch && !options.rehearsed.empty()))
+    const FineTuning::Settings& tuning = options.tuning;
+    if (!(tuning.rehearsalWeight > 0) ||
+        (!options.rehearsed.empty() && (tuning.fromScratch || options.data.empty())))
     {
         throw std::invalid_argument(
-            "--rehearse: expected a --rehearsal-weight above 0, and no --from-scratch");
+            "--rehearse: expected --data, a --rehearsal-weight above 0, and no --from-scratch");
+    }
+    if (tuning.fromScratch && tuning.freezeEncoder)
+    {
+        throw std::invalid_argument("--freeze-encoder: expected no --from-scratch beside it");
     }
     CheckOutputs(options);
-    TrainingConfig training;
-    training.epochs = options.epochs.value;
-    training.learningRate = options.learningRate.value_or(training.learningRate);
-    training.windowsPerEpoch = options.windowsPerEpoch.value;
-    training.inputNoise = options.inputNoise;
-    training.freezeEncoder = options.freezeEncoder;
-    training.fromScratch = options.fromScratch;
-    training.weightsOnly = options.weightsOnly;
-    training.allLayers = training.cosine = options.allLayers || options.fromScratch;
-    training.seed = options.seed.value;
-    training.device = options.device;
-    training.Validate();
-    if (training.allLayers && training.freezeEncoder)
-    {
-        throw std::invalid_argument(
-            "--freeze-encoder: expected neither --all-layers nor --from-scratch beside it");
-    }
 
     StoredModel model = ReadModelFile(ModelFileIn(options.model));
+    FineTuning(model, tuning).ClassifierTraining().Validate();
     AtomicFile out(options.out);
     std::vector<std::string> done;
     if (!options.forecast.empty())
@@ -568,16 +524,11 @@ AdaptDetector(int argc, char* argv[])
     {
         done.push_back(ReplaceClusterNetwork(options, model));
     }
-    if (!options.averageWith.empty())
-    {
-        AverageWeights(model, ReadModelFile(ModelFileIn(options.averageWith)));
-        done.push_back("averaged the weights with those of " + options.averageWith);
-    }
     if (!options.heartbeats.empty())
     {
         done.push_back(AdaptToHeartbeats(options, model));
     }
-    if (!options.data.empty() || !options.averageWith.empty())
+    if (!options.data.empty())
     {
         model.calibration.holds = {};
     }
@@ -590,24 +541,9 @@ AdaptDetector(int argc, char* argv[])
                 hold.substr(namesCause ? equals + 1 : 0));
         done.push_back("set the hold " + hold);
     }
-    const bool trainsClassifier = !options.data.empty() && options.only != "cluster";
-    const Known known =
-        trainsClassifier || options.known != "auto" ? WhatIsKnown(options) : Known::LABELS;
-    if (!options.data.empty() && TrainsClusterNetwork(options, known, model))
+    if (!options.data.empty())
     {
-        done.push_back(AdaptClusterNetwork(options, known, model));
-    }
-    else if (!options.rehearsed.empty())
-    {
-        throw std::invalid_argument("--rehearse: expected a cluster network that --data trains");
-    }
-    if (trainsClassifier && options.fromScratch)
-    {
-        model.cluster.clear(); // or the pretrained one would diagnose for the baseline
-    }
-    if (trainsClassifier)
-    {
-        done.push_back(AdaptToRuns(options, known, training, std::move(model), out.Stream()));
+        done.append_range(AdaptToRuns(options, model, out.Stream()));
     }
     else
     {

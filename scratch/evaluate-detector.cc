@@ -3,6 +3,7 @@
 //   evaluate-detector --model=results/model.ncm --data=results/test-runs --out=results/evaluation
 
 #include "model/detector/learning/calibrate.h"
+#include "model/detector/learning/evaluation-pictures.h"
 #include "model/detector/learning/evaluation-report.h"
 #include "model/detector/learning/evaluation.h"
 #include "model/detector/learning/run-reader.h"
@@ -62,7 +63,8 @@ Describe(Options& options)
 {
     po::options_description all(
         "Usage: evaluate-detector --model=FILE --data=DIR... --out=DIR [option]...\n"
-        "Writes evaluation.json, confusion_matrix.csv and metrics.csv, and prints a table",
+        "Writes evaluation.json, confusion_matrix.csv and metrics.csv, draws "
+        "confusion_matrix.svg and\nreliability.svg, and prints a table",
         100);
     auto add = all.add_options();
     add("help", "show this help and exit; --version shows the version");
@@ -137,7 +139,9 @@ using Writer = void (*)(const Evaluation&, std::ostream&);
 const std::vector<std::pair<std::string, Writer>> RESULTS{
     {"evaluation.json", WriteEvaluationJson},
     {"confusion_matrix.csv", WriteConfusionMatrix},
-    {"metrics.csv", WriteMetrics}};
+    {"metrics.csv", WriteMetrics},
+    {"confusion_matrix.svg", DrawConfusionMatrix},
+    {"reliability.svg", DrawReliability}};
 
 /** Writes all files before the first of them gets its name; some may be written already. */
 void
@@ -252,6 +256,7 @@ EvaluateDetector(int argc, char* argv[])
     evaluationOptions.seed = options.seed.value;
     Evaluation evaluation = Evaluate(dataset.Windows(), named, evaluationOptions);
     evaluation.headline = EvaluateAllRows(dataset, named, evaluationOptions);
+    AddReliability(dataset.Windows(), scores, evaluation);
     if (dataset.HasOracle())
     {
         evaluation.oracle = std::make_shared<const Evaluation>(

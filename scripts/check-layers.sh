@@ -46,7 +46,7 @@ declare -A may=(
   [elections]="ns3 host net server topology helper files options"
   [real]="ns3 codec neural host net topology"
   [slow-disk]=""
-  [report]="codec neural files options features"
+  [report]="codec neural files options features diagnosis"
   [setup]="ns3 codec classical neural store plugin raft tendermint host net stalls server observer leadership faults
            byzantine topology helper files options real truth features diagnosis"
   [figures]="ns3 judge classical forecast neural host net server observer faults topology files options truth

@@ -250,7 +250,7 @@ if(NC_PYTHON)
     list(JOIN names ", " names)
     message(STATUS "Tests left out, for want of ${missing}: ${names}")
   endmacro()
-  foreach(need IN ITEMS "lxml,matplotlib,networkx,pandas,scipy,yaml:.+" "torch:cluster_network|own_forecast|own_model|pytorch")
+  foreach(need IN ITEMS "lxml,matplotlib,networkx,pandas,scipy,yaml:.+" "torch:cluster_network|own_forecast|own_model|pytorch|rehearsal")
     string(REGEX MATCH "(.*):(.*)" need "${need}")
     execute_process(COMMAND ${NC_PYTHON} -c
       "import importlib.util as u; print(*(m for m in '${CMAKE_MATCH_1}'.split(',') if not u.find_spec(m)), end='')"

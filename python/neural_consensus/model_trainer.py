@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: MIT
-"""Trains a user's model further for adapt: python3 model_trainer.py FILE WEIGHTS DEVICE [RUN...].
+"""Trains a user's model further for adapt:
 
+    python3 model_trainer.py FILE WEIGHTS DEVICE [MINUTES REHEARSAL RUN...]
+
+The runs last so many minutes together, and REHEARSAL is a folder of further runs.
 Like model_host.py, it runs in the user's own Python. Without runs, it only tries to save and load. It writes
 the name of the model's class to standard output, or else an error in one line, with the exit status 2.
 """
@@ -12,6 +15,7 @@ import sys
 from typing import Any, List
 
 METHODS = {"fit": "fit(windows, labels, weights)", "save": "save(path)", "load": "load(path)"}
+FEW_MINUTES = 4  # as in fine-tuning.cc
 SAMPLE = 200  # windows on which scores are compared
 
 
@@ -48,7 +52,17 @@ def sample_of(windows: Any, form: Any, numpy: Any) -> bytes:
     return bytes(last.tobytes() + bytes(4 * len(rows) * form["state_size"]) + pairs.tobytes())
 
 
-def train(path: str, weights: str, device: str, runs: List[str]) -> str:
+def with_rehearsal(data: Any, target_runs: int, minutes: float, numpy: Any) -> Any:
+    """The later runs count as much as in adapt-detector's rehearsal. Many a fit() ignores the weights, so
+    their windows are thinned to that share, if there are enough."""
+    is_target = data.windows.runs < target_runs
+    wanted = is_target.sum() * (1 + FEW_MINUTES / max(minutes, 1))
+    rehearsed = numpy.random.RandomState(1).permutation(numpy.flatnonzero(~is_target))[:round(wanted)]
+    data.weights[rehearsed] *= wanted / len(rehearsed)
+    return data.part(numpy.union1d(numpy.flatnonzero(is_target), rehearsed))
+
+
+def train(path: str, weights: str, device: str, arguments: List[str]) -> str:
     module = host.import_seeded(path)
     model = host.make_model(module)
     if missing := [call for name, call in METHODS.items() if not callable(getattr(model, name, None))]:
@@ -57,29 +71,34 @@ def train(path: str, weights: str, device: str, runs: List[str]) -> str:
     asks = host.asked_by(model.fit, 3, "device", "clusters")
     if device != "cpu" and "device" not in asks:
         raise host.Refusal(f"--device={device}: expected fit() to have a parameter device")
-    if runs:
+    if arguments:
+        minutes, rehearsal, *runs = arguments
         read, form = module_of_package("data").load, host.describe(model)
-        data = read(*runs, features=form["features"], all_windows=True, window=getattr(model, "window", None))
-        clusters = read(*runs, features=form["features"], clusters=True) if "clusters" in asks else None
+        data = read(*runs, rehearsal, features=form["features"], all_windows=True,
+                    window=getattr(model, "window", None))
+        data = with_rehearsal(data, len(runs), float(minutes), numpy)
+        wants_runs = "clusters" in asks
+        clusters = read(*runs, rehearsal, features=form["features"], clusters=True) if wants_runs else None
         sample = sample_of(data.windows, form, numpy)
         before = host.score(model, form, sample, numpy)
         model.fit(*data, **{name: {"device": device, "clusters": clusters}[name] for name in asks})
     model.save(weights)
     loaded = host.make_model(module)
     load(loaded, weights)
-    if runs and host.score(loaded, form, sample, numpy) == before != host.score(model, form, sample, numpy):
+    if arguments and (host.score(loaded, form, sample, numpy) == before
+                      != host.score(model, form, sample, numpy)):
         raise host.Refusal("after save() and load(), it scores as before fit(): expected load(path) to "
                            "change the object on which it is called")
     return str(type(model).__name__)
 
 
-def main(path: str, weights: str, device: str, *runs: str) -> None:
+def main(path: str, weights: str, device: str, *arguments: str) -> None:
     with os.fdopen(os.dup(1), "w") as answer:
         os.dup2(2, 1)  # what the model prints
         os.environ[host.PATH_VARIABLE] = os.path.abspath(path)
         host.record_inputs()
         try:
-            answer.write(train(path, weights, device, list(runs)))
+            answer.write(train(path, weights, device, list(arguments)))
         except KeyboardInterrupt:
             sys.exit(130)
         except BaseException as error:  # also sys.exit() in the model

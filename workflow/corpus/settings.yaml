@@ -438,6 +438,7 @@ corpus_clusters:
     lan: {share: 1.2}
     wan: {share: 1}
     multi-az: {share: 0.6}
+    bottleneck: {share: 1.4} # its queue fills and drains all the time, which is no incident
     lte-driving: {share: 0.8}
     shifting: {share: 1}
     anything: {share: 0.4}

@@ -77,6 +77,7 @@ rule plan_adapt:
     input:
         model="results/{plan}/models/{plan_model}.ncm",
         runs=lambda wildcards: plan_runs("healthy" if wildcards.plan_adapted == "healthy" else "few")(wildcards),
+        rehearsed="results/{plan}/runs/train/0",
     output:
         "results/{plan}/models/{plan_model}-{plan_adapted}.ncm",
     params:
@@ -86,7 +87,8 @@ rule plan_adapt:
     resources:
         mem_mb=memory.of_rows,
     shell:
-        "{PROGRAMS}/adapt-detector --model={input.model} {params.known} {params.data} --out={output}"
+        "{PROGRAMS}/adapt-detector --model={input.model} {params.known} {params.data}"
+        " --rehearse={input.rehearsed} --out={output}"
 
 
 rule plan_evaluate:

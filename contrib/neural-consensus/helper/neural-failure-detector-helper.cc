@@ -54,7 +54,7 @@ ForwardLiveness(Ptr<NeuralObserver> observer, uint32_t, bool up)
 void
 ForwardProof(Ptr<NeuralObserver> observer, uint32_t, const evidence::Proof& proof)
 {
-    observer->OnProof(proof.accused);
+    observer->OnProof(proof.accused, evidence::RuleName(proof.rule));
 }
 
 /** Has peers tell each other how they hear others, and whom they doubt. */

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Trains one part after the other, chooses a candidate on held-out data, and tests it on further data."""
+"""Trains one part after the other, judges it on held-out data, and tests it on further data."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -31,21 +31,18 @@ def rejection(part: Part, decision: Decision, trials: Sequence[Trial] = ()) -> O
 
 
 def adapt_part(part: Part) -> tuple[Path, Outcome]:
-    """Only one candidate gets a test, or the test would be a second choice."""
-    candidates = part.candidates()
-    trials = part.judge(part.first_stage, candidates)
-    passed = [trial for trial in trials if trial.decision.is_adapted]
-    if not passed:
-        shown = [*trials[1:], trials[0]]  # the fine-tuned one comes first
-        return part.workshop.original, rejection(part, trials[0].decision, shown)
-    best = part.best_of(passed)
-    model = candidates[best.candidate]
-    if best.stage is not TEST:
-        (test,) = part.judge(TEST, {best.candidate: model})
-        trials.append(test)
-        if objection := contradiction(best.decision, test.decision):
-            return part.workshop.original, Outcome(part.name, False, objection, trials, deciding=test)
-    return model, Outcome(part.name, True, best.decision.reason, trials, deciding=best)
+    """A gain on the first held-out data has to stand a test on further data."""
+    original = part.workshop.original
+    (model,) = part.train(original)
+    first = part.judge(part.first_stage, model)
+    trials = [first]
+    if not first.decision.is_adapted:
+        return original, rejection(part, first.decision, trials)
+    if first.stage is not TEST:
+        trials.append(part.judge(TEST, model))
+        if objection := contradiction(first.decision, trials[-1].decision):
+            return original, Outcome(part.name, False, objection, trials, deciding=trials[-1])
+    return model, Outcome(part.name, True, first.decision.reason, trials, deciding=first)
 
 
 def adapt(workshop: Workshop, parts: Sequence[Part]) -> tuple[Path, list[Outcome]]:

@@ -31,10 +31,9 @@ from neural_consensus.texts import code, markdown, without_markup
 
 NOTE = ("Elsewhere the model may be worse than the original. Each table below sets a candidate beside the "
         f"model from which it was trained. A change is significant if p is below {SIGNIFICANCE}, or if it "
-        "exceeds its 95 % margin. The candidate *halfway back* is the mean of the original and the "
-        "fine-tuned weights. A gain counts only among random faults. The *probe* injects each kind of fault "
-        f"in turn. A kind that loses more than {MOST_LOST} diagnoses in either, and over half of them, is a "
-        "veto.")
+        "exceeds its 95 % margin. A gain counts only among random faults. The *probe* injects each kind of "
+        f"fault in turn. A kind that loses more than {MOST_LOST} diagnoses in either, and over half of them, "
+        "is a veto.")
 KINDS = {OF_RANDOM_KIND: "correct diagnoses of random faults", OF_KIND: "correct diagnoses in the probe"}
 AT_EQUAL_RATES = "lone_s_at_equal_rates"  # the name of the only figure that is no single one
 
@@ -66,7 +65,7 @@ def cells_of(row: Row, trial: Trial) -> list[str]:
 def section_of(outcome: Outcome, trial: Trial, target: float) -> Iterator[str]:
     heads = ["margin of the change"] if is_replayed(trial.scores) else ["hours, faults or crashes", "p"]
     mark = ", which has decided" * (trial is outcome.deciding)
-    yield from ["", f"## {outcome.part.capitalize()}, {trial.candidate}: {trial.stage.name}{mark}", ""]
+    yield from ["", f"## {outcome.part.capitalize()}: {trial.stage.name}{mark}", ""]
     yield from [f"Result: {without_markup(trial.decision.reason)}.", ""]
     yield from markdown([["", BEFORE, AFTER, *heads],
                          *([*row.cells(trial.scores), *cells_of(row, trial)]
@@ -88,7 +87,7 @@ def figures_in(part: str, trial: Trial, target: float) -> Iterator[tuple[object,
 
 def figures_of(outcomes: Sequence[Outcome], target: float) -> pd.DataFrame:
     """Those of the card, as a table for programs."""
-    rows = [(outcome.part, trial.candidate, trial.stage.name, int(trial is outcome.deciding), *figure)
+    rows = [(outcome.part, "fine-tuned", trial.stage.name, int(trial is outcome.deciding), *figure)
             for outcome in outcomes for trial in outcome.trials
             for figure in figures_in(outcome.part, trial, target)]
     return pd.DataFrame(rows, columns=["part", "candidate", "stage", "decides", "figure", BEFORE, AFTER,

@@ -11,7 +11,7 @@ from typing import ClassVar, NamedTuple
 import pandas as pd
 
 from neural_consensus.adapt import decisions, recipes, runs
-from neural_consensus.adapt.changes import AFTER, BEFORE, pooled
+from neural_consensus.adapt.changes import AFTER, BEFORE
 from neural_consensus.adapt.decisions import Decision
 from neural_consensus.adapt.device import Device
 from neural_consensus.adapt.python_file import is_python
@@ -19,20 +19,18 @@ from neural_consensus.adapt.python_model import PythonRecipe
 from neural_consensus.adapt.recipes import Recipe
 from neural_consensus.adapt.workshop import CHOICE, NO_CLASSES, TEST, Stage, Workshop
 from neural_consensus.compare.runs import Run, Sample
-from neural_consensus.compare.scoring.diagnoses import DIAGNOSED, NOISE
+from neural_consensus.sweep.runner import Job
 
 FORECAST, CLASSIFIER = "forecast", "classifier"
-FINE_TUNED, HALFWAY = "fine-tuned", "halfway back"
 HEALTHY_RUN_S = 900  # longer than the youth of a path
 
 Models = Mapping[str, Path]  # by name
 
 
 class Trial(NamedTuple):
-    """A candidate beside the model from which it was trained."""
+    """A fine-tuned model beside the one from which it was trained."""
 
     stage: Stage
-    candidate: str
     scores: pd.DataFrame
     decision: Decision
 
@@ -59,20 +57,9 @@ class Part(ABC):
     def first_stage(self) -> Stage:
         return CHOICE
 
-    def candidates(self) -> Models:
-        return {FINE_TUNED: self.train(self.workshop.original)[0]}
-
-    def judge(self, stage: Stage, candidates: Models) -> list[Trial]:
-        scores = self.scores(stage, {BEFORE: self.workshop.original, **candidates})
-        return [self.trial_of(stage, name, scores[~scores.detector.isin(set(candidates) - {name})])
-                for name in candidates]
-
-    def trial_of(self, stage: Stage, candidate: str, scores: pd.DataFrame) -> Trial:
-        pair = scores.replace({"detector": {candidate: AFTER}}).reset_index(drop=True)
-        return Trial(stage, candidate, pair, self.decide(pair))
-
-    def best_of(self, trials: Sequence[Trial]) -> Trial:
-        return trials[0]
+    def judge(self, stage: Stage, candidate: Path) -> Trial:
+        scores = self.scores(stage, {BEFORE: self.workshop.original, AFTER: candidate})
+        return Trial(stage, scores, self.decide(scores))
 
     def more_data(self, times: float) -> str:
         """What gives so many times as much held-out data."""
@@ -84,9 +71,11 @@ class Classifier(Part):
     name = CLASSIFIER
     # By case, the faults of the probe that its servers can have. Only a decision needs them.
     probes: Mapping[str, Sequence[str]] = field(default_factory=dict)
-    is_quick: bool = False  # it then has a single candidate, so the test makes no choice
+    is_quick: bool = False  # it then has only the test
     baselines: Sequence[str] = ()  # detectors that are scored beside the models
     device: Device = Device()
+    # By model, runs of its own training, which it rehearses in place of the varied ones.
+    rehearsals: Mapping[Path, Sequence[Job]] = field(default_factory=dict)
 
     @property
     def first_stage(self) -> Stage:
@@ -96,28 +85,35 @@ class Classifier(Part):
         if start is None:
             return recipes.new_classifier(self.workshop.original, self.workshop.minutes, self.device)
         if is_python(start):
-            return PythonRecipe(start, device=self.device)
-        return recipes.tuned_classifier(start, self.workshop.minutes, self.device)
+            return PythonRecipe(start, (f"{self.workshop.minutes:g}",), self.device)
+        return recipes.tuned_classifier(start, "labels", self.rehearsals.get(start, ()), self.device)
 
     def training_samples(self) -> list[Sample]:
         sizes = self.workshop.comparison
         return self.workshop.training_samples(sizes.duration_s, min(sizes.warm_up_s, runs.FEATURE_MEMORY_S),
                                               multiple=runs.RUNS_OF_A_ROUND)
 
-    def train(self, *starts: Path | None) -> list[Path]:
-        workshop = self.workshop
-        jobs = [workshop.job_of(sample, *sample.observations, *runs.faults_to_train_on(sample))
+    def training_jobs(self, has_faults: bool = True) -> list[Job]:
+        return [self.workshop.job_of(sample, *sample.observations,
+                                     *(runs.faults_to_train_on(sample) if has_faults else ()))
                 for sample in self.training_samples()]
-        return workshop.trained(self.name, list(map(self.recipe_of, starts)),
-                                [f"--data={job.place}" for job in jobs], jobs)
 
-    def candidates(self) -> Models:
-        """Only a model in Python itself knows the form of its weights."""
-        original = self.workshop.original
-        (tuned,) = self.train(original)
-        if self.is_quick or is_python(original):
-            return {FINE_TUNED: tuned}
-        return {FINE_TUNED: tuned, HALFWAY: recipes.halfway_back(tuned, original)}
+    def train_on(self, jobs: Sequence[Job], ways: Sequence[Recipe], spared: Sequence[Job] = ()) -> list[Path]:
+        return self.workshop.trained(self.name, ways, [f"--data={job.place}" for job in jobs], jobs, spared)
+
+    def train(self, *starts: Path | None) -> list[Path]:
+        return self.train_on(self.training_jobs(), list(map(self.recipe_of, starts)))
+
+    def train_source(self) -> tuple[Path, list[Job]]:
+        """A model from scratch, and some of its runs, which stay for its rehearsals."""
+        jobs = self.training_jobs()
+        spared = jobs[:runs.RUNS_OF_A_ROUND]
+        return self.train_on(jobs, [self.recipe_of(None)], spared)[0], spared
+
+    def train_without_labels(self, start: Path) -> Path:
+        """On as many minutes, of which it knows only that they are healthy."""
+        recipe = recipes.tuned_classifier(start, "healthy", (), self.device)
+        return self.train_on(self.training_jobs(has_faults=False), [recipe])[0]
 
     def scores(self, stage: Stage, models: Models) -> pd.DataFrame:
         def runs_of(sample: Sample) -> list[Run]:
@@ -130,15 +126,6 @@ class Classifier(Part):
 
     def decide(self, scores: pd.DataFrame) -> Decision:
         return decisions.on_classifier(scores)
-
-    def best_of(self, trials: Sequence[Trial]) -> Trial:
-        """A significant gain in diagnoses comes first, and then quiet."""
-        def rank(trial: Trial) -> tuple[float, float, float]:
-            figures = pooled(trial.scores)[AFTER]
-            diagnosed = figures[DIAGNOSED]
-            return -diagnosed * (DIAGNOSED in trial.decision.gains), figures[NOISE], -diagnosed
-
-        return min(trials, key=rank)
 
 
 @dataclass(frozen=True)

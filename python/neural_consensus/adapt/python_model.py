@@ -5,6 +5,7 @@ import json
 import os
 import shutil
 import subprocess
+import sys
 import tempfile
 from collections.abc import Mapping, Sequence
 from pathlib import Path
@@ -14,18 +15,19 @@ from neural_consensus.adapt.device import Device
 from neural_consensus.adapt.python_file import PythonModel, weights_of
 from neural_consensus.adapt.recipes import Recipe
 from neural_consensus.messages import stop
+from neural_consensus.programs import program
 from neural_consensus.sweep import used_files
 
 HOST = Path(model_inputs.__file__).with_name("model_host.py")
 TRAINER = HOST.with_name("model_trainer.py")
 
 
-def run_trainer(model: Path, folder: Path, device: Device, runs: Sequence[str] = (),
+def run_trainer(model: Path, folder: Path, device: Device, data: Sequence[str] = (),
                 environment: Mapping[str, str] = os.environ) -> str:
-    """Saves the weights in the folder, and returns the name of the class. The simulator starts the same
-    Python, with the same seed of its hashes."""
+    """Saves the weights in the folder, and returns the name of the class. `data` are the last arguments of
+    model_trainer.py. The simulator starts the same Python, with the same seed of its hashes."""
     done = subprocess.run([*device.launcher, "python3", "-Bu", str(TRAINER), str(model),
-                           str(folder / "weights"), device.name, *runs],
+                           str(folder / "weights"), device.name, *data],
                           stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True,
                           env={"PYTHONHASHSEED": "0", **environment})
     if done.returncode or not done.stdout:
@@ -39,7 +41,17 @@ def check_methods(model: Path, device: str) -> None:
         run_trainer(model, Path(folder), Device(device))
 
 
+def runs_to_rehearse() -> str:
+    """Their folder."""
+    done = subprocess.run([program("adapt-detector"), "--show-rehearsal"], stdout=subprocess.PIPE, text=True)
+    if done.returncode:
+        sys.exit(done.returncode)  # it has said why
+    return done.stdout.removesuffix("\n")
+
+
 class PythonRecipe(Recipe):
+    """Its one option is the minutes of the data."""
+
     suffix = ".py"
 
     @property
@@ -55,8 +67,8 @@ class PythonRecipe(Recipe):
         (place / used_files.LIST).write_bytes(os.fsencode(f"{Path.cwd()}\0{HOST}\0"))
         record = place.absolute() / "model-inputs.ndjson"
         record.write_bytes(b"")
-        runs = [option.removeprefix("--data=") for option in data]
-        name = run_trainer(self.start, weights, self.device, runs,
+        runs = [runs_to_rehearse(), *(option.removeprefix("--data=") for option in data)]
+        name = run_trainer(self.start, weights, self.device, [*self.options, *runs],
                            {**environment, model_inputs.VARIABLE: str(record)})
         passing = (str(weights), *(str(Path(run).absolute()) for run in runs))
         lines = record.read_text().splitlines(keepends=True)

@@ -11,9 +11,8 @@ from typing import ClassVar
 
 from neural_consensus.adapt.device import Device
 from neural_consensus.programs import program
+from neural_consensus.sweep.runner import Job
 
-INPUT_NOISE = "--input-noise=0.2"
-LONGER_FROM_SCRATCH = 4  # times the epochs of fine-tuning
 PROFILE = "vitals"  # of the pretrained classifier
 # The options of train-detector for a network like that of the pretrained classifier. With this cap, a fault
 # weighs about ten times as much as health.
@@ -34,6 +33,7 @@ class Recipe:
     start: Path
     options: tuple[str, ...] = ()
     device: Device = Device()
+    rehearsed: Sequence[Job] = ()  # runs that the options name
     suffix: ClassVar[str] = ".ncm"
     start_option: ClassVar[str] = "--model"
 
@@ -61,32 +61,19 @@ class NewClassifier(Recipe):
         return program("train-detector")
 
 
-def epochs_of(minutes: float) -> int:
-    """Less data gets more epochs, so that the steps do not become too few."""
-    return max(round(6 * math.sqrt(30 / minutes)), 1)
-
-
-def tuned_classifier(start: Path, minutes: float, device: Device) -> Recipe:
-    """The report rules stay, since a fit to few runs trades false incidents for diagnoses."""
-    windows = round(50_000 * min(minutes / 60, 4))
-    return Recipe(start, ("--all-layers", "--known=labels", "--weights-only", "--all-windows", INPUT_NOISE,
-                          f"--epochs={epochs_of(minutes)}", f"--windows-per-epoch={windows}",
-                          "--learning-rate=0.002"), device)
+def tuned_classifier(start: Path, known: str, rehearsed: Sequence[Job], device: Device) -> Recipe:
+    """adapt-detector has the recipe, and its own runs to rehearse unless it gets others."""
+    return Recipe(start, (f"--known={known}", *(f"--rehearse={job.place}" for job in rehearsed)), device,
+                  rehearsed)
 
 
 def new_classifier(with_forecast: Path, minutes: float, device: Device) -> Recipe:
-    """A few minutes have too few faults to hold any out."""
-    return NewClassifier(with_forecast, (*NETWORK, "--validation-share=0", INPUT_NOISE,
-                                         "--learning-rate=0.003",
-                                         f"--epochs={LONGER_FROM_SCRATCH * epochs_of(minutes)}"), device)
+    """A few minutes have too few faults to hold any out. Less data gets more epochs, so that the steps do not
+    become too few."""
+    epochs = 4 * max(round(6 * math.sqrt(30 / minutes)), 1)
+    return NewClassifier(with_forecast, (*NETWORK, "--validation-share=0", "--input-noise=0.2",
+                                         "--learning-rate=0.003", f"--epochs={epochs}"), device)
 
 
 def new_forecast(with_classifier: Path) -> Recipe:
     return Recipe(with_classifier, ("--from-scratch", "--learning-rate=0.004"))
-
-
-def halfway_back(tuned: Path, original: Path) -> Path:
-    """The model whose classifier has the mean of the fine-tuned and the original weights."""
-    model = tuned.with_stem(f"{tuned.stem}-halfway")
-    call(program("adapt-detector"), f"--model={tuned}", f"--average-with={original}", f"--out={model}")
-    return model

@@ -128,7 +128,7 @@ def warning_of(outcomes: Sequence[Outcome]) -> str:
         if outcome.part == CLASSIFIER and not outcome.is_adapted and outcome.scores is not None:
             if (noise := pooled(outcome.scores)[AFTER][NOISE]) > UNUSABLE_NOISE:
                 return (f"The original classifier is unusable here, with {noise:.0f} {NAMES[NOISE]} in a "
-                        "healthy hour, and no candidate has passed. Try twice the --minutes.")
+                        "healthy hour, and the fine-tuned one has not passed. Try twice the --minutes.")
     return ""
 
 

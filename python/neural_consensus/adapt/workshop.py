@@ -40,6 +40,11 @@ BY_FORECAST = ",suspect-by=forecast"  # likewise, which keeps a model in Python 
 MOST_PAIR_MINUTES = 1200  # of features on each network, which take 0.9 GB
 
 
+def remove(jobs: Iterable[Job]) -> None:
+    for job in jobs:
+        shutil.rmtree(job.place, ignore_errors=True)
+
+
 @dataclass(frozen=True)
 class Workshop:
     original: Path
@@ -99,9 +104,9 @@ class Workshop:
                    [sys.executable, "-m", "neural_consensus.adapt.keep", pairs])
 
     def trained(self, part: str, recipes: Sequence[Recipe], data: Sequence[str],
-                jobs: Sequence[Job] = ()) -> list[Path]:
+                jobs: Sequence[Job] = (), spared: Sequence[Job] = ()) -> list[Path]:
         """A model for each recipe. `data` has the options that name the data, and `jobs` the runs that make
-        them, whose large files go afterwards."""
+        them. Their large files go afterwards, unless they are `spared`."""
         label, seed = self.label_of(part), f"--seed={self.comparison.seeds.start}"
         models = []
         for recipe in recipes:
@@ -113,15 +118,15 @@ class Workshop:
         missing = {model: recipe for model, recipe in zip(models, recipes)
                    if not (model.exists() and self.runner.may_reuse(model.with_suffix("")))}
         if missing:
-            if jobs and self.runner.complete(f"{label}, training data", list(jobs)):
+            needed = [*jobs, *(job for recipe in missing.values() for job in recipe.rehearsed)]
+            if needed and self.runner.complete(f"{label}, training data", needed):
                 sys.exit(1)
             say(f"{label}: training")
             more = [seed] if sys.stderr.isatty() and len(missing) == 1 else [seed, "--quiet"]
             with ThreadPoolExecutor(self.runner.threads) as pool:
                 done = pool.map(lambda model: self._train(model, missing[model], data, more, jobs), missing)
                 show(f"{label}, training", (f"{n} of {len(missing)} steps" for n, _ in enumerate(done, 1)))
-        for job in jobs:
-            shutil.rmtree(job.place, ignore_errors=True)
+        remove(job for job in jobs if job not in spared)
         return models
 
     def _train(self, model: Path, recipe: Recipe, data: Sequence[str], more: Sequence[str],

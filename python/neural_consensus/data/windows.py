@@ -63,8 +63,8 @@ class Data(NamedTuple):
             count = min(max(round(share * len(runs)), 1), len(runs) - 1)
             held_out = np.random.RandomState(seed).permutation(runs)[:count]
         is_held_out = np.isin(self.windows.runs, held_out)
-        return self._part(~is_held_out), self._part(is_held_out)
+        return self.part(~is_held_out), self.part(is_held_out)
 
-    def _part(self, chosen: np.ndarray) -> Data:
+    def part(self, chosen: np.ndarray) -> Data:
         windows = replace(self.windows, ends=self.windows.ends[chosen], runs=self.windows.runs[chosen])
         return Data(windows, self.labels[chosen], self.weights[chosen])

@@ -8,13 +8,11 @@ from pathlib import Path
 
 from neural_consensus.adapt.decisions import UNUSABLE_NOISE
 from neural_consensus.compare.report.words import lines_of, number
-from neural_consensus.compare.scoring.diagnoses import (ALL_INCIDENTS, CONGESTED, DIAGNOSED,
-                                                        FALSE_WHEN_HEALTHY,
-                                                        INCIDENTS_RIGHT)
+from neural_consensus.compare.scoring.diagnoses import ALL_INCIDENTS, CONGESTED, DIAGNOSED, FALSE_WHEN_HEALTHY
 from neural_consensus.compare.scoring.suspicions import FALSE_POSITIVES
 from neural_consensus.texts import aligned, markdown, without_markup
-from neural_consensus.transfer.experiment import PRETRAINED, SCRATCH, label_of
-from neural_consensus.transfer.figures import GAIN, OF_RULES, OF_TIMEOUT, Result, Value
+from neural_consensus.transfer.experiment import PRETRAINED, SCRATCH, UNLABELLED, label_of
+from neural_consensus.transfer.figures import OF_RULES, OF_TIMEOUT, SCRATCH_GAIN, TUNING_GAIN, Result, Value
 
 WIDTH = 100  # of the terminal's sentences
 INTERVALS = "95\N{NO-BREAK SPACE}% intervals"
@@ -51,80 +49,113 @@ def on_marks(result: Result) -> str:
             "slowness, and may owe diagnoses to chance.") * has_marks
 
 
-def minutes_needed(result: Result, source: str, target: str) -> str:
-    tried, minutes = result.experiment.minutes, result.minutes_to_match(source, target)
-    if minutes is None:
-        return f"more than {tried[-1]:g}"
-    return f"{'at most ' * (minutes == tried[0])}{minutes:g}"
+def model_name(result: Result, source: str) -> str:
+    """In tables and legends."""
+    fixed = {SCRATCH: "from scratch", UNLABELLED: "pretrained, without labels"}
+    return fixed.get(source) or result.experiment.short_names[source]
 
 
-def sentence_on(result: Result, target: str) -> str:
-    name, own = result.experiment.short_names[target], result.at(PRETRAINED, target, 0)
-    needed = minutes_needed(result, PRETRAINED, target)
-    unit = "minute" if needed.endswith(" 1") else "minutes"
+def in_words(result: Result, source: str) -> str:
+    kind = "model" if result.is_of_classifier else "forecast"
+    name = result.experiment.short_names[source]
+    if source == PRETRAINED:
+        return f"the pretrained {kind}"
+    return name if isinstance(result.experiment.sources[source], Path) else f"the {kind} of {name}"
+
+
+def counted(minutes: float, adjective: str = "") -> str:
+    return f"{minutes:g} {adjective}minute{'s' * (minutes != 1)}"
+
+
+def signed(gain: Value, unit: str = "") -> str:
+    value, low, high = (f"{round(100 * each):+d}".replace("+0", "0") if math.isfinite(each) else ""
+                        for each in gain)
+    return f"{value}{unit}" + f" ({low} to {high})" * bool(high)
+
+
+def gain_in_words(result: Result, source: str, target: str, minutes: float, figure: str) -> str:
+    unit = " points" if result.is_of_classifier else " % of the time"
+    return signed(result.at(source, target, minutes, figure), unit)
+
+
+def on_incidents(result: Result, source: str, target: str, minutes: float, prefix: str = "") -> str:
+    return f"{result.at(source, target, minutes, prefix + FALSE_WHEN_HEALTHY).value:.0f} false incidents"
+
+
+def on_unchanged(result: Result, source: str, target: str) -> str:
+    own, model = result.at(source, target, 0), in_words(result, source)
     if not result.is_of_classifier:
-        timeout = text_of(result, result.at(PRETRAINED, target, 0, OF_TIMEOUT).value)
-        return (f"On {name}, the unchanged pretrained forecast detects a crash after "
-                f"{with_interval(result, own, ' s')}, where the best timeout takes {timeout} s, and a "
-                f"forecast from scratch needs {needed} {unit} to match it.")
-    incidents = result.at(PRETRAINED, target, 0, ALL_INCIDENTS)
-    sentence = (f"On {name}, the unchanged pretrained model diagnoses {with_interval(result, own, ' %')} of "
-                f"the faults, with {incidents.value:.0f} incidents ({incidents.low:.0f} to "
-                f"{incidents.high:.0f}) in a healthy hour, and a model from scratch needs {needed} labelled "
-                f"{unit} to match it.")
-    reached = result.minutes_to_reach(PRETRAINED, target)
-    if reached and reached[0] != result.minutes_to_match(PRETRAINED, target):
-        sentence += f" With {reached[0]:g}, it diagnoses as many, but opens clearly more incidents."
-    most = result.experiment.minutes[-1]
-    if not reached and result.at(SCRATCH, target, most, GAIN).high >= 0:
-        share = text_of(result, result.at(SCRATCH, target, most).value)
-        sentence += f" With {most:g}, it diagnoses {share} %, which may be fewer by chance."
-    rules = [result.at(PRETRAINED, target, 0, OF_RULES + figure) for figure in (DIAGNOSED, ALL_INCIDENTS)]
-    sentence += (f" Alert rules diagnose {with_interval(result, rules[0], ' %')}, with "
-                 f"{rules[1].value:.0f} incidents.")
-    right = result.at(PRETRAINED, target, 0, INCIDENTS_RIGHT)
-    if math.isfinite(right.value):
-        sentence += (f" Among faults, {with_interval(result, right, ' %')} of the unchanged model's "
-                     "incidents are right.")
-    return sentence
+        mark = mark_of(result, source, target, 0)
+        return f"Unchanged, {model} detects a crash after {with_interval(result, own, ' s')}{mark}."
+    return (f"Unchanged, {model} diagnoses {with_interval(result, own, ' %')} of the faults, with "
+            f"{on_incidents(result, source, target, 0)} in a healthy hour.")
 
 
-def cell_of(result: Result, source: str, target: str, minutes: float, has_interval: bool) -> str:
-    if not (value := result.get(source, target, minutes)):
-        return "-"
-    text = with_interval(result, value) if has_interval else text_of(result, value.value)
-    text += mark_of(result, source, target, minutes)
+def on_tuning(result: Result, source: str, target: str) -> str:
+    minutes = result.experiment.minutes[-1]
+    gain = gain_in_words(result, source, target, minutes, TUNING_GAIN)
     if not result.is_of_classifier:
-        return text
-    false, every = (result.at(source, target, minutes, figure).value
-                    for figure in (FALSE_WHEN_HEALTHY, ALL_INCIDENTS))
-    return f"{text}; {false:.0f} of {every:.0f}"
+        return f"Fine-tuning on {counted(minutes)} saves {gain}."
+    data = counted(minutes, "healthy " if source == UNLABELLED else "labelled ")
+    return (f"Fine-tuning on {data}{' without labels' * (source == UNLABELLED)} adds {gain}, and leaves "
+            f"{on_incidents(result, source, target, minutes)}.")
 
 
-def table_of(result: Result, has_intervals: bool) -> list[list[str]]:
-    experiment, names = result.experiment, result.experiment.short_names
-    sizes = [f"{minutes:g} min" for minutes in experiment.minutes]
-    rows = [["target", "source", "unchanged", *sizes, "scratch needs"]]
-    for target, source in itertools.product(experiment.targets, (*experiment.sources, SCRATCH)):
-        cells = [cell_of(result, source, target, each, has_intervals) for each in (0, *experiment.minutes)]
-        is_no_goal = source == SCRATCH or mark_of(result, source, target, 0)
-        needed = "-" if is_no_goal else f"{minutes_needed(result, source, target)} min"
-        rows.append([names[target] * (source == PRETRAINED), names[source], *cells, needed])
-    return rows
-
-
-def legend_of(result: Result) -> str:
-    """Of the table."""
-    if result.is_of_classifier:
-        cells = "the percentage of faults diagnosed, and then the false of all incidents in a healthy hour"
+def on_scratch(result: Result, source: str, target: str) -> str:
+    too_few, enough = result.need_of(source, target)
+    shown = enough or too_few or result.experiment.minutes[-1]
+    scratch = f"A {'model' if result.is_of_classifier else 'forecast'} from scratch"
+    goal = f"to match {in_words(result, source)}"
+    if enough:
+        verdict = f"{scratch} needs {f'more than {too_few:g} and ' if too_few else ''}at most {counted(enough)} {goal}"
+    elif too_few:
+        verdict = f"{scratch} needs more than {counted(too_few)} {goal}"
     else:
-        names = result.experiment.short_names
-        rates = (f"{number(result.at(PRETRAINED, target, 0, FALSE_POSITIVES).value)} on {names[target]}"
-                 for target in result.experiment.targets)
-        cells = ("the seconds in which a lone observer detects a crash, at equal false positives per "
-                 f"pair-hour (about {', '.join(rates)})")
-    return (f"A cell has {cells}. The last column has the minutes with which the model from scratch matches "
-            f"the unchanged source.{on_marks(result)}")
+        verdict = f"The test is too small to say what {scratch.lower()} needs {goal}"
+    alarms = "incidents" if result.is_of_classifier else "false positives"
+    return (f"{verdict}: with {shown:g}, it {'gains' if result.is_of_classifier else 'saves'} "
+            f"{gain_in_words(result, source, target, shown, SCRATCH_GAIN)}"
+            f"{f', and has clearly more {alarms}' * result.is_noisier(source, target, shown)}.")
+
+
+def on_baseline(result: Result, target: str) -> str:
+    if not result.is_of_classifier:
+        return f"The best timeout takes {text_of(result, result.at(PRETRAINED, target, 0, OF_TIMEOUT).value)} s."
+    share = with_interval(result, result.at(PRETRAINED, target, 0, OF_RULES + DIAGNOSED), " %")
+    return f"Alert rules diagnose {share}, with {on_incidents(result, PRETRAINED, target, 0, OF_RULES)}."
+
+
+def paragraphs_on(result: Result, target: str) -> Iterator[str]:
+    """A model that reports all the time is no goal for one from scratch."""
+    sources = result.experiment.sources
+    for source in (each for each in sources if each != UNLABELLED):
+        tuned = [source, UNLABELLED] if source == PRETRAINED and UNLABELLED in sources else [source]
+        is_goal = not mark_of(result, source, target, 0)
+        yield " ".join([on_unchanged(result, source, target), *(on_tuning(result, each, target) for each in tuned),
+                        *[on_scratch(result, source, target)] * is_goal])
+    yield on_baseline(result, target)
+
+
+def heads_of(result: Result, target: str) -> list[str]:
+    if result.is_of_classifier:
+        return ["diagnosed, %", "points added", "false incidents/h", "all incidents/h"]
+    rate = number(result.at(PRETRAINED, target, 0, FALSE_POSITIVES).value)
+    return [f"detection at {rate} false positives per pair-hour, s", "time saved, %"]
+
+
+def table_of(result: Result, target: str) -> list[list[str]]:
+    rows = [["model", "minutes", *heads_of(result, target)]]
+    for source, models in itertools.groupby(result.experiment.models, key=lambda model: model[0]):
+        sizes = [minutes for _, minutes in models if (source, minutes) != (UNLABELLED, 0)]
+        for minutes in sizes:
+            gain = result.get(source, target, minutes, TUNING_GAIN)
+            rates = [result.get(source, target, minutes, each) for each in (FALSE_WHEN_HEALTHY, ALL_INCIDENTS)]
+            rows.append([model_name(result, source) * (minutes == sizes[0]),
+                         f"{minutes:g}" if minutes else "unchanged",
+                         with_interval(result, result.at(source, target, minutes))
+                         + mark_of(result, source, target, minutes),
+                         signed(gain) if gain else "", *(f"{rate.value:.0f}" for rate in rates if rate)])
+    return rows
 
 
 def on_seeds(result: Result) -> str:
@@ -136,9 +167,7 @@ def on_seeds(result: Result) -> str:
 
 def on_size(result: Result) -> Iterator[str]:
     experiment, scores = result.experiment, result.scores
-    sources, targets = len(experiment.sources) - 1, len(experiment.targets)
-    yield (f"The experiment has {targets} target{'s' * (targets > 1)}, and {sources or 'no'} "
-           f"source{'s' * (sources > 1)} beside the pretrained model and the one from scratch.")
+    targets = len(experiment.targets)
     minutes = [each.workshop.minutes for each in experiment.sources.values() if not isinstance(each, Path)]
     if minutes:
         yield f"The model of a network is trained from scratch, on {minutes[0]:g} of its minutes."
@@ -149,20 +178,26 @@ def on_size(result: Result) -> Iterator[str]:
     yield on_seeds(result)
 
 
+def notes_on(result: Result, on_pretraining: Sequence[str]) -> list[str]:
+    return [" ".join(on_size(result)) + on_marks(result), " ".join(on_pretraining)]
+
+
 def terminal_lines(result: Result, on_pretraining: Sequence[str]) -> list[str]:
-    targets = result.experiment.targets
-    lines = [line for target in targets for line in lines_of(sentence_on(result, target), WIDTH, "  ")]
-    lines += ["", *aligned(table_of(result, has_intervals=not result.is_of_classifier))]
-    for paragraph in ([legend_of(result), *on_size(result)], on_pretraining):
-        lines += ["", *lines_of(" ".join(paragraph), WIDTH)]
-    return lines
+    lines = []
+    for target in result.experiment.targets:
+        lines.append(f"On {result.experiment.short_names[target]}:")
+        lines += [line for each in paragraphs_on(result, target) for line in lines_of(f"- {each}", WIDTH, "  ")]
+        lines += ["", *aligned(table_of(result, target)), ""]
+    return lines + [line for note in notes_on(result, on_pretraining) for line in lines_of(note, WIDTH)]
 
 
 def page_of(result: Result, on_pretraining: Sequence[str], command: str) -> str:
-    targets = result.experiment.targets
-    lines = ["# Transfer", "", *(f"- {without_markup(sentence_on(result, target))}" for target in targets)]
-    rows = [list(map(without_markup, row)) for row in table_of(result, has_intervals=True)]
-    lines += ["", "<!-- transfer-by-minutes -->", *markdown(rows, numbers_from=2)]
-    for paragraph in ([legend_of(result), *on_size(result)], on_pretraining):
-        lines += ["", without_markup(" ".join(paragraph))]
+    lines = ["# Transfer"]
+    for target in result.experiment.targets:
+        rows = [list(map(without_markup, row)) for row in table_of(result, target)]
+        lines += ["", f"## On {without_markup(result.experiment.short_names[target])}", "",
+                  *(f"- {without_markup(each)}" for each in paragraphs_on(result, target)), "",
+                  *markdown(rows, numbers_from=1)]
+    for note in notes_on(result, on_pretraining):
+        lines += ["", without_markup(note)]
     return "\n".join([*lines, "", f"    {command}", ""])

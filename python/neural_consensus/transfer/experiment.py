@@ -5,22 +5,30 @@ spread of the seeds covers all three."""
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import NamedTuple
 
 import pandas as pd
 
 from neural_consensus.adapt.parts import Classifier, Forecast
 from neural_consensus.adapt.recorded import BLOCKS, RecordedForecast
 from neural_consensus.adapt.runs import of_classifiers
-from neural_consensus.adapt.workshop import TEST
+from neural_consensus.adapt.workshop import TEST, remove
 from neural_consensus.compare.report.words import short_names
 from neural_consensus.compare.runs import samples_of
 from neural_consensus.sweep.outlook import Outlook, simulated_s
+from neural_consensus.sweep.runner import Job
 
 PRETRAINED, SCRATCH = "pretrained", "scratch"
+UNLABELLED = "unlabelled"  # the pretrained classifier, fine-tuned on healthy minutes alone
 SEEDS_OF_A_RUN = 2000  # of the simulator: the first half is for targets, and the second for sources
 MOST_RUNS = 50  # whose seeds stay within their stage
 
 Network = Classifier | Forecast  # the part that is trained, on one case
+
+
+class Source(NamedTuple):
+    file: Path
+    rehearsed: Sequence[Job] = ()  # runs of its training, if the experiment has trained it
 
 
 def label_of(source: str, minutes: float) -> str:
@@ -78,22 +86,32 @@ class Experiment:
                            blocks=range(run, max(BLOCKS, self.runs), self.runs))
         return replace(network, workshop=workshop)
 
-    def file_of(self, name: str, run: int) -> Path:
+    def source_of(self, name: str, run: int) -> Source:
         """A network that is also a target has other data as a source."""
         source = self.sources[name]
         if isinstance(source, Path):
-            return source
+            return Source(source)
         subject, minutes = f"source {self.short_names[name]}", source.workshop.minutes
-        return self.prepared(source, run, subject, minutes, SEEDS_OF_A_RUN // 2).train(None)[0]
+        part = self.prepared(source, run, subject, minutes, SEEDS_OF_A_RUN // 2)
+        return Source(*part.train_source()) if isinstance(part, Classifier) else Source(part.train(None)[0])
 
-    def scores_on(self, target: str, run: int, files: Mapping[str, Path]) -> pd.DataFrame:
+    def tuned(self, part: Network, sources: Mapping[str, Source]) -> dict[str, Path]:
+        """All sources and the model from scratch, after the minutes of this part."""
+        files = {name: source.file for name, source in sources.items() if name != UNLABELLED}
+        if isinstance(part, Classifier):
+            part = replace(part, rehearsals=dict(each for each in sources.values() if each.rehearsed))
+        models = dict(zip([*files, SCRATCH], part.train(*files.values(), None)))
+        if isinstance(part, Classifier) and UNLABELLED in sources:
+            models[UNLABELLED] = part.train_without_labels(sources[UNLABELLED].file)
+        return models
+
+    def scores_on(self, target: str, run: int, sources: Mapping[str, Source]) -> pd.DataFrame:
         """All models meet the same held-out runs."""
         network, subject = self.targets[target], self.short_names[target]
-        models = {label_of(source, 0): file for source, file in files.items()}
+        models = {label_of(name, 0): source.file for name, source in sources.items()}
         for minutes in self.minutes:
             part = self.prepared(network, run, f"{subject}, {minutes:g} min", minutes)
-            trained = part.train(*files.values(), None)
-            models |= {label_of(source, minutes): file for source, file in zip([*files, SCRATCH], trained)}
+            models |= {label_of(name, minutes): file for name, file in self.tuned(part, sources).items()}
         part = self.prepared(network, run, subject, 0)
         scores = part.lone_scores(TEST, models) if isinstance(part, Forecast) else part.scores(TEST, models)
         # A single seed on a recording gets its intervals from the blocks.
@@ -105,7 +123,8 @@ class Experiment:
         sources = [each for each in self.sources.values() if not isinstance(each, Path)]
         of_seed = sum(training_s(source, source.workshop.minutes) for source in sources)
         for target in self.targets.values():
-            of_seed += testing_s(target) + sum(training_s(target, minutes) for minutes in self.minutes)
+            labelled_s = sum(training_s(target, minutes) for minutes in self.minutes)
+            of_seed += testing_s(target) + labelled_s * (1 + (UNLABELLED in self.sources))
         return self.runs * of_seed
 
     def scores(self) -> pd.DataFrame:
@@ -113,6 +132,7 @@ class Experiment:
         runner.outlook = Outlook(self.planned_s, ", and the time to train")
         tables = []
         for run in range(self.runs):
-            files = {name: self.file_of(name, run) for name in self.sources}
-            tables += [self.scores_on(target, run, files) for target in self.targets]
+            sources = {name: self.source_of(name, run) for name in self.sources}
+            tables += [self.scores_on(target, run, sources) for target in self.targets]
+            remove(job for source in sources.values() for job in source.rehearsed)
         return pd.concat(tables, ignore_index=True)

@@ -2,6 +2,8 @@
 """Pools the scores of an experiment to figures with intervals of 95 %, and finds the minutes with which a
 model from scratch matches a source."""
 
+import functools
+import itertools
 from collections.abc import Iterator
 from typing import NamedTuple
 
@@ -24,6 +26,10 @@ from neural_consensus.transfer.experiment import PRETRAINED, SCRATCH, Experiment
 
 OF_CLASSIFIERS = (DIAGNOSED, ALL_INCIDENTS, FALSE_WHEN_HEALTHY, CONGESTED, FALSE_SECONDS, INCIDENTS_RIGHT)
 GAIN = "named_minus_pretrained"  # on the same faults as the unchanged pretrained model
+# Against a source as it is, on the same faults or heartbeats: the share of faults that a model diagnoses more,
+# or the share of the detection time that it saves.
+TUNING_GAIN, SCRATCH_GAIN = "gain_by_fine_tuning", "gain_from_scratch"
+MATCHING_LOSS = {True: 0.03, False: 0.1}  # that a classifier or a forecast may have, and still match another
 OF_TIMEOUT = "best_timeout_s"  # beside the unchanged pretrained model
 OF_RULES = "alert_rules_"  # begins the figures of the alert rules, which stand there too
 
@@ -39,6 +45,20 @@ class Value(NamedTuple):
     value: float
     low: float = NO_VALUE
     high: float = NO_VALUE
+
+
+class Need(NamedTuple):
+    """The minutes that a model from scratch needs to match a source lie between these, where known."""
+
+    too_few: float | None
+    enough: float | None
+
+
+def pairs_of(experiment: Experiment, target: str) -> Iterator[tuple[Key, str, str]]:
+    """For each gain, the labels of the model and of the unchanged source."""
+    for source, minutes in itertools.product(experiment.sources, experiment.minutes):
+        for figure, model in (TUNING_GAIN, source), (SCRATCH_GAIN, SCRATCH):
+            yield Key(source, target, minutes, figure), label_of(model, minutes), label_of(source, 0)
 
 
 def gain_of(ours: pd.DataFrame, theirs: pd.DataFrame) -> Value:
@@ -62,17 +82,19 @@ def of_classifiers(experiment: Experiment, target: str, scores: pd.DataFrame) ->
             return Value(NO_VALUE)
         return Value(*estimate_of(rows, FIGURES["classes"][figure])[:3])
 
-    def faults_of(source: str, minutes: float) -> pd.DataFrame:
-        return scores[(scores.detector == label_of(source, minutes)) & (scores.figure == DIAGNOSED)]
+    def faults_of(label: str) -> pd.DataFrame:
+        return scores[(scores.detector == label) & (scores.figure == DIAGNOSED)]
 
-    pretrained = faults_of(PRETRAINED, 0)
+    pretrained = faults_of(label_of(PRETRAINED, 0))
     if pretrained.empty:
         stop(f"{target}: no fault was scored: expected a longer --duration")
     for source, minutes in experiment.models:
         for figure in OF_CLASSIFIERS:
             yield Key(source, target, minutes, figure), value_of(label_of(source, minutes), figure)
         if (source, minutes) != (PRETRAINED, 0):
-            yield Key(source, target, minutes, GAIN), gain_of(faults_of(source, minutes), pretrained)
+            yield Key(source, target, minutes, GAIN), gain_of(faults_of(label_of(source, minutes)), pretrained)
+    for key, model, unchanged in pairs_of(experiment, target):
+        yield key, gain_of(faults_of(model), faults_of(unchanged))
     for figure in OF_CLASSIFIERS:
         yield Key(PRETRAINED, target, 0, OF_RULES + figure), value_of(ALERT_RULES, figure)
 
@@ -85,18 +107,24 @@ def of_forecasts(experiment: Experiment, target: str, scores: pd.DataFrame) -> I
     figures, seeds = pooled(scores), scores.seed.unique()
     without = [pooled(scores[scores.seed != seed]) for seed in seeds] if len(seeds) > 1 else []
 
+    @functools.cache
     def rates_of(detector: str) -> np.ndarray:
         models = list({label_of(PRETRAINED, 0), TIMEOUT, detector})
         return equal_rates(figures[models], experiment.targets[target].workshop.target)
 
-    def time_of(detector: str) -> Value:
-        rates = rates_of(detector)
-        time_s = time_at(rates, figures[detector])
-        logs = np.log([time_at(rates, each[detector]) for each in without])
-        low, high = mean_interval((len(logs) - 1) * logs)
-        factor = np.exp((high - low) / 2)
-        return Value(time_s, time_s / factor, time_s * factor)
+    def time_of(detector: str, per: str | None = None) -> Value:
+        """With `per`, as a multiple of that model's time."""
+        def time_in(table: pd.DataFrame) -> float:
+            divisor = time_at(rates_of(per), table[per]) if per else 1
+            return float(time_at(rates_of(detector), table[detector]) / divisor)
 
+        low, high = mean_interval((len(without) - 1) * np.log(list(map(time_in, without))))
+        time, factor = time_in(figures), np.exp((high - low) / 2)
+        return Value(time, time / factor, time * factor)
+
+    for key, model, unchanged in pairs_of(experiment, target):
+        ratio, low, high = time_of(model, unchanged)
+        yield key, Value(1 - ratio, 1 - high, 1 - low)
     for source, minutes in experiment.models:
         label = label_of(source, minutes)
         yield Key(source, target, minutes, DETECTION), time_of(label)
@@ -134,18 +162,20 @@ class Result:
         usual = self.at(PRETRAINED, target, 0, FALSE_POSITIVES)
         return self.at(source, target, minutes, FALSE_POSITIVES).value > usual.value
 
-    def minutes_to_reach(self, source: str, target: str) -> list[float]:
-        """Those with which the main figure of the model from scratch is as good as the unchanged source's."""
-        sign = 1 if self.is_of_classifier else -1
-        return [minutes for minutes in self.experiment.minutes
-                if sign * self.at(SCRATCH, target, minutes).value >= sign * self.at(source, target, 0).value
-                and not self.is_eager(SCRATCH, target, minutes)]
+    def is_noisier(self, source: str, target: str, minutes: float) -> bool:
+        """Whether the model from scratch has more false alarms than adapt would allow beside the source."""
+        if not self.is_of_classifier:
+            return self.is_eager(SCRATCH, target, minutes)
+        pair = {label_of(source, 0): BEFORE, label_of(SCRATCH, minutes): AFTER}
+        return any(more_incidents(self.scores[self.scores.network == target].replace({"detector": pair})))
 
-    def minutes_to_match(self, source: str, target: str) -> float | None:
-        """The fewest of those. Diagnoses do not count if they cost more incidents than adapt allows."""
-        scores = self.scores[self.scores.network == target]
-        for minutes in self.minutes_to_reach(source, target):
-            pair = {label_of(source, 0): BEFORE, label_of(SCRATCH, minutes): AFTER}
-            if not (self.is_of_classifier and any(more_incidents(scores.replace({"detector": pair})))):
-                return minutes
-        return None
+    def need_of(self, source: str, target: str) -> Need:
+        """Only the interval of a paired difference decides, so some minutes may be neither."""
+        too_few = None
+        for minutes in self.experiment.minutes:
+            gain = self.at(source, target, minutes, SCRATCH_GAIN)
+            if gain.high < 0 or self.is_noisier(source, target, minutes):
+                too_few = minutes
+            elif gain.low > -MATCHING_LOSS[self.is_of_classifier]:
+                return Need(too_few, minutes)
+        return Need(too_few, None)

@@ -24,7 +24,8 @@ from neural_consensus.messages import stop
 from neural_consensus.programs import shipped_with
 from neural_consensus.sweep.runner import Runner, has_other_results
 from neural_consensus.transfer import pretraining
-from neural_consensus.transfer.experiment import MOST_RUNS, PRETRAINED, SCRATCH, Experiment, Network
+from neural_consensus.transfer.experiment import (MOST_RUNS, PRETRAINED, SCRATCH, UNLABELLED, Experiment,
+                                                  Network)
 from neural_consensus.usage.transfer import parser
 
 MOST_MINUTES = 1000
@@ -79,7 +80,7 @@ def sources_in(given: argparse.Namespace, targets: Sequence[Case]) -> Iterator[C
             yield by_name[named.name]
         elif named.name == "lstm" or is_model(named.name):
             yield named.name
-        elif named.name not in (PRETRAINED, SCRATCH, "neural"):
+        elif named.name not in (PRETRAINED, UNLABELLED, SCRATCH, "neural"):
             is_file = named.name in cases.SHORT_NAMES or Path(named.name).suffix in (".yaml", ".yml")
             for case in cases.of_file(named.name) if is_file else [named]:
                 yield cases.with_options(case, given.others, shipped_with(given.simulator))
@@ -120,7 +121,7 @@ def experiment_of(given: argparse.Namespace) -> tuple[Experiment, list[str]]:
     networks = [source for source in named if isinstance(source, Case)]
     all_cases = {case.name: case for case in (*targets, *networks)}
     for case in (*targets, *networks):
-        if case != all_cases[case.name] or case.name in (PRETRAINED, SCRATCH):
+        if case != all_cases[case.name] or case.name in (PRETRAINED, UNLABELLED, SCRATCH):
             stop(f"the name {case.name} is taken: expected another one for this case")
     summaries = {name: of_adapt.summary_of(case, given, "neural") for name, case in all_cases.items()}
     of_compare.refuse_unused(list(all_cases.values()), given, ["neural"])
@@ -140,6 +141,8 @@ def experiment_of(given: argparse.Namespace) -> tuple[Experiment, list[str]]:
         return network_of(case, summaries[case.name], minutes, pretrained, given, runner, device)
 
     sources: dict[str, Path | Network] = {PRETRAINED: pretrained}
+    if given.part == CLASSIFIER:
+        sources[UNLABELLED] = pretrained
     for source in named:
         if isinstance(source, Case):
             sources[source.name] = network(source, given.source_minutes)

@@ -12,15 +12,15 @@ import numpy as np
 from neural_consensus.compare.scoring.diagnoses import ALL_INCIDENTS, DIAGNOSED
 from neural_consensus.compare.scoring.suspicions import DETECTION
 from neural_consensus.plot_style import COLOURS, plain, plt, save
-from neural_consensus.transfer.answer import interval_of, mark_of, on_marks, on_seeds, text_of
-from neural_consensus.transfer.experiment import PRETRAINED, SCRATCH
+from neural_consensus.transfer.answer import interval_of, mark_of, model_name, on_marks, on_seeds, text_of
+from neural_consensus.transfer.experiment import PRETRAINED, SCRATCH, UNLABELLED
 from neural_consensus.transfer.figures import OF_RULES, OF_TIMEOUT, Result
 
 TITLES = {DIAGNOSED: "faults diagnosed, %", ALL_INCIDENTS: "incidents in a\nhealthy hour",
           DETECTION: "detection time, s"}
 SCALES = {DIAGNOSED: 100}
-FIXED_STYLES = {PRETRAINED: (COLOURS[4], "o"), SCRATCH: (COLOURS[0], "x")}
-OTHER_COLOURS = [COLOURS[place] for place in (1, 3, 5, 6, 2, 7)]
+FIXED_STYLES = {PRETRAINED: (COLOURS[4], "o"), UNLABELLED: (COLOURS[2], "."), SCRATCH: (COLOURS[0], "x")}
+OTHER_COLOURS = [COLOURS[place] for place in (1, 3, 5, 6, 7)]
 MOST_COLUMNS = 3  # of targets
 SPREAD = 0.4  # over which the sources stand side by side, as a share of the step between two sizes
 
@@ -43,7 +43,7 @@ def draw_curves(axes: Any, result: Result, target: str, figure: str) -> None:
         points = {place + shift: value for place, minutes in enumerate(sizes)
                   if (value := result.get(source, target, minutes, figure))}
         values, lows, highs = scale * np.array(list(points.values())).T
-        label = "from scratch" if source == SCRATCH else name_of(result, source)
+        label = model_name(result, source) if source in FIXED_STYLES else name_of(result, source)
         axes.plot([list(points)] * 2, [lows, highs], color=colour, linewidth=0.8, alpha=0.7)
         axes.plot(list(points), values, color=colour, marker=marker, markersize=4.5, linewidth=1.3,
                   label=label, linestyle="--" if source == SCRATCH else "-", clip_on=False)
@@ -86,7 +86,7 @@ def draw_curve(result: Result, path: Path, also: str) -> None:
         for axes, figure in zip(stack, figures):
             draw_curves(axes, result, target, figure)
         stack[0].set_title(f"on {name_of(result, target, 30)}")
-        stack[-1].set_xlabel(f"{'labelled ' * result.is_of_classifier}minutes of the target")
+        stack[-1].set_xlabel("minutes of the target")
     for stack in stacks[len(targets):]:
         for axes in stack:
             axes.set_visible(False)
@@ -146,7 +146,7 @@ def draw_cells(axes: Any, result: Result, sources: list[str], minutes: float) ->
 
 def draw_matrix(result: Result, path: Path, also: str) -> None:
     experiment = result.experiment
-    sources = [*experiment.sources, SCRATCH]
+    sources = [each for each in (*experiment.sources, SCRATCH) if each != UNLABELLED]
     inches = (1.7 + 2.1 * len(experiment.targets), 1.1 + 0.65 * len(sources))
     drawing, panels = plt.subplots(1, 2, figsize=inches, sharey=True)
     for axes, minutes in zip(panels, sizes_of_matrix(result)):

@@ -11,7 +11,8 @@ HELP = """\
 Measures how a model carries over to other networks. It trains a model on each network of --from. On each
 target, it then tests every source as it is, and after fine-tuning on each number of labelled minutes.
 The pretrained model and a model from scratch are always among the sources, and the alert rules or the best
-timeout are the baseline. The targets are the networks of --topology and --cases, or that of --program.
+timeout are the baseline. The pretrained classifier is also fine-tuned on as many healthy minutes, as the
+source unlabelled. The targets are the networks of --topology and --cases, or that of --program.
 doc/how-to/transfer.md has the method. For example:
 
   neural-consensus transfer --from=lan,starlink --topology=lte,internet --minutes=5,15,60

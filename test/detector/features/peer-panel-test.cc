@@ -120,6 +120,17 @@ TEST_F(PeerPanelTest, CountsClaimsThatGoBackAndNumbersThatCameBefore)
     EXPECT_LT(At(3, 30s, REPEATS), 0.01) << "long ago";
 }
 
+TEST_F(PeerPanelTest, AnHonestPeerMayLearnOfATermBeforeItsLeaderShortensItsLog)
+{
+    Hear(2, 100ms, 1, {3, 60, 8, false});
+    Hear(2, 200ms, 2, {4, 60, 8, false});
+    Hear(2, 300ms, 3, {4, 9, 8, false});
+    EXPECT_EQ(At(2, 300ms, CLAIMS_BACK), 0);
+    Hear(2, 400ms, 4, {4, 20, 8, false});
+    Hear(2, 500ms, 5, {4, 9, 8, false});
+    EXPECT_NEAR(At(2, 500ms, CLAIMS_BACK), 0.5, 1e-6) << "these entries were the leader's own";
+}
+
 TEST_F(PeerPanelTest, WhatAllPeersHaveInCommonIsTheObserversOwn)
 {
     for (std::size_t peer = 0; peer < 4; ++peer)

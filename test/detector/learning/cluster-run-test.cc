@@ -114,10 +114,21 @@ TEST(ClusterRun, SlowPathsAreAServersLinkOnlyIfMostOfItsPathsMeetThere)
     EXPECT_EQ(LinksWithSlow({{1, 3}, {1, 4}, {2, 3}, {2, 4}}), ".... .####.");
 }
 
-TEST(ClusterRun, UsualSlownessIsHealthyAndAFullQueueMayBeEither)
+TEST(ClusterRun, UsualSlownessIsHealthyAndOnlyALastingQueueMayBeEither)
 {
     EXPECT_EQ(LinksWithSlow({{2, 1}}, "natural"), ".... ......");
-    EXPECT_EQ(LinksWithSlow({{2, 1}}, "queue"), ".... ?.....");
+    EXPECT_EQ(LinksWithSlow({{2, 1}}, "queue"), ".... ......");
+    const ClusterRun lasting = LabelledWith({{2s, 28s, "link", 2, 1, "queue"}});
+    EXPECT_EQ(lasting.linkLabels[50 * lasting.links.size()], ClusterRun::ANY);
+}
+
+TEST(ClusterRun, AStepWithoutRowsHasNoLabels)
+{
+    CorpusRun run = RunWith({});
+    std::erase_if(run.rows, [](const CorpusRow& row) { return row.time >= 3s && row.time < 5s; });
+    EXPECT_EQ(OverTime(ToClusterRun(run, Normaliser(WIDTH)).value(), 1, LIE_OUTPUT).substr(0, 7),
+              "...?"
+              "?..");
 }
 
 TEST(ClusterRun, AnObserverThatIsDownOrPausedHasNoRows)

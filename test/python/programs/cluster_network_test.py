@@ -100,9 +100,9 @@ class Training(Diagnosing):
                     for each in (network, pytorch.load(self.place / "mine.ncm"))]
             return float((odds[0] - odds[1]).abs().mean())
 
-        self.assertLess(3 * change_by("--rehearse=slow"), change_by())
+        self.assertLess(3 * change_by("--rehearse=slow"), change_by("--rehearse=none"))
         self.assertIn("--rehearse", self.adapt("--model=neural", "--only=cluster", "--data=healthy",
-                                               "--known=healthy", status=2))
+                                               "--known=healthy", "--rehearse=none", status=2))
 
     def test_a_model_without_the_network_gets_pooled_odds_and_can_get_it_back(self):
         bare = self.adapt("--model=neural", "--cluster=none", out="bare.ncm")
@@ -111,7 +111,6 @@ class Training(Diagnosing):
         self.assertEqual(self.diagnoses(*SLOW_DISK, detector="neural:model=bare.ncm"), ["2 slow: disk"])
         self.assertEqual(self.adapt("--model=bare.ncm", "--cluster=neural"),
                          pytorch.file_of("neural").read_bytes())
-        self.assertEqual(self.adapt("--model=bare.ncm", "--average-with=neural"), bare)
         self.assertIn("expected a file with a cluster network",
                       self.adapt("--model=neural", "--cluster=bare.ncm", status=2))
 
@@ -119,7 +118,7 @@ class Training(Diagnosing):
         self.simulate(*RECORDED, *SLOW_DISK, "--nodes=3")
 
         def changed_parts():
-            self.adapt("--model=neural", "--data=run", "--epochs=1", "--weights-only")
+            self.adapt("--model=neural", "--data=run", "--epochs=1", "--rehearse=none")
             before, after = (pytorch.load(each).state_dict() for each in ("neural", self.place / "mine.ncm"))
             return {name.startswith("cluster.") for name in before if not before[name].equal(after[name])}
 

@@ -148,7 +148,7 @@ class PythonModel(Runs):
         self.simulate("--nodes=3", "--duration=5s", "--fault=host-crash@2s", "--profile=vitals",
                       "--observations")
         with contextlib.redirect_stderr(io.StringIO()) as said, self.assertRaises(SystemExit):
-            python_model.run_trainer(Path("mine.py"), self.place, Device(), ["run"])
+            python_model.run_trainer(Path("mine.py"), self.place, Device(), ["1", "run", "run"])
         self.assertIn("scores as before fit()", said.getvalue())
 
 

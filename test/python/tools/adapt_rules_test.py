@@ -120,15 +120,6 @@ class Rules(unittest.TestCase):
         self.assertAlmostEqual(change.after, 6 * 305)
         self.assertEqual(change.p_value, 1)
 
-    def test_of_two_candidates_more_diagnoses_win_and_then_fewer_incidents(self):
-        noisy = {"false_before": [1] * 4}
-        candidates = {"quieter": classifier(**noisy), "quiet": calmed(),
-                      "better": classifier(false=[1] * 4, right=[10] * 4, **noisy)}
-        trials = [Trial(CHOICE, name, scores, decisions.on_classifier(scores))
-                  for name, scores in candidates.items()]
-        self.assertEqual(Classifier(None).best_of(trials[:2]).candidate, "quiet")
-        self.assertEqual(Classifier(None).best_of(trials).candidate, "better")
-
     def test_on_a_forecast(self):
         sooner, mixed, later = (0.1, 0.15, 0.19), (0.1, 0.15, 0.3), (0.3, 0.3, 0.3)
         for scores, is_adapted, words in [

@@ -29,23 +29,21 @@ HARM, LOSS = Decision("harm", is_harmful=True), Decision("no gain", setbacks=fro
 
 @dataclass(frozen=True)
 class Scripted(Part):
-    """A part whose decisions are given. A candidate adds its name to that of the model."""
+    """A part whose decisions are given. Its training adds a letter to the name of the model."""
 
     name = "scripted"
-    decisions: dict  # by candidate, of the choice and of any test
+    letter: str
+    decisions: list  # of the choice and of any test
 
-    def train(self, *names):
-        return [Path(f"{self.workshop.original.stem}+{name}") for name in names]
-
-    def candidates(self):
-        return dict(zip(self.decisions, self.train(*self.decisions)))
+    def train(self, *starts):
+        return [Path(f"{start.stem}+{self.letter}") for start in starts]
 
     def scores(self, stage, models):
         return pd.DataFrame({"detector": list(models), "model": [file.stem for file in models.values()],
                              "is_test": int(stage is TEST)})
 
     def decide(self, scores):
-        return self.decisions[scores.model[1].split("+")[-1]][scores.is_test[1]]
+        return self.decisions[scores.is_test[1]]
 
 
 class Stages(unittest.TestCase):
@@ -128,13 +126,13 @@ class Stages(unittest.TestCase):
     def test_the_model_has_the_parts_that_gain_unless_the_test_contradicts(self):
         workshop, _ = self.plan()
         for forecast, classifier, expected in [
-                ([NO_GAIN], {"a": [HARM], "b": [NO_GAIN]}, "vitals"),
-                ([GAIN, GAIN], {"a": [NO_GAIN]}, "vitals+f"),
-                ([GAIN, NO_GAIN], {"a": [HARM], "b": [GAIN, GAIN]}, "vitals+f+b"),
-                ([GAIN, LOSS], {"a": [GAIN, GAIN]}, "vitals+a"),
-                ([GAIN, HARM], {"a": [GAIN, HARM], "b": [GAIN, GAIN]}, "vitals")]:
+                ([NO_GAIN], [HARM], "vitals"),
+                ([GAIN, GAIN], [NO_GAIN], "vitals+f"),
+                ([GAIN, NO_GAIN], [GAIN, GAIN], "vitals+f+c"),
+                ([GAIN, LOSS], [GAIN, GAIN], "vitals+c"),
+                ([GAIN, HARM], [GAIN, HARM], "vitals")]:
             with self.subTest(expected):
-                parts = [Scripted(workshop, {"f": forecast}), Scripted(workshop, classifier)]
+                parts = [Scripted(workshop, "f", forecast), Scripted(workshop, "c", classifier)]
                 model, outcomes = adapt(workshop, parts)
                 self.assertEqual(model.stem, expected)
                 self.assertEqual(sum(outcome.is_adapted for outcome in outcomes), expected.count("+"))

@@ -220,15 +220,15 @@ class Commands(unittest.TestCase):
     def test_faults_are_not_taken_for_health(self):
         self.call("consensus-scenario --nodes=3 --duration=30s --fault=host-crash@9s+5s --profile=vitals "
                   "--observations --out=run")
-        adapt = "adapt-detector --quiet --data=run --epochs=1 --windows-per-epoch=200 --out=mine.ncm"
-        self.assertIn("--known=labels, validated on", self.call(f"{adapt} --model=lstm"))
+        adapt = "adapt-detector --quiet --data=run --epochs=1 --windows-per-epoch=200 --rehearse=run --out=mine.ncm"
+        self.assertIn("--known=labels and a rehearsal", self.call(f"{adapt} --model=lstm"))
         said = self.call(f"{adapt} --model=neural --known=healthy")
         self.assertIn("the labels show faults", said)
         rules = header_of((self.place / "mine.ncm").read_bytes())["report_rules"]
         self.assertGreater(rules["crashed"]["threshold"], 4, "which is why it warns")
 
     @unittest.skipUnless(HAS_LIBTORCH, "built without LibTorch")
-    def test_weights_are_tuned_without_the_rules_and_go_halfway_back(self):
+    def test_weights_are_tuned_without_the_rules(self):
         def read(path):
             content = path.read_bytes()
             header = without_rates(header_of(content))
@@ -240,16 +240,10 @@ class Commands(unittest.TestCase):
 
         self.call("consensus-scenario --nodes=3 --duration=20s --fault=host-crash@5s+5s --profile=vitals "
                   "--observations --out=run")
-        said = self.call("adapt-detector --model=neural --data=run --epochs=1 --weights-only --out=tuned")
-        self.assertNotIn("validat", said)
-        self.call("adapt-detector --model=tuned --average-with=neural --out=half")
-        headers, (original, tuned, half) = zip(*map(read, [ROOT / "models/vitals.ncm", self.place / "tuned",
-                                                           self.place / "half"]))
-        self.assertEqual(headers, (headers[0],) * 3)
+        self.call("adapt-detector --model=neural --data=run --epochs=1 --rehearse=run --out=tuned")
+        headers, (original, tuned) = zip(*map(read, [ROOT / "models/vitals.ncm", self.place / "tuned"]))
+        self.assertEqual(*headers)
         self.assertTrue((tuned != original).any())
-        np.testing.assert_array_equal(half, (original + tuned) / 2)
-        refusal = self.call("adapt-detector --model=tuned --average-with=lstm --out=half", status=2)
-        self.assertIn("expected the same layers", refusal)
 
 
 if __name__ == "__main__":

@@ -44,20 +44,24 @@ def result_of(scratch, incidents=(0, 0, 0), spread=0):
 
 
 class Answer(unittest.TestCase):
-    def test_comes_first_and_has_the_minutes_that_match_the_unchanged_model(self):
+    def test_says_what_the_source_achieves_what_tuning_adds_and_what_scratch_needs(self):
         for scratch, incidents, words in [
-                ((40, 70, 80), (0, 0, 0), "needs 15 labelled minutes to match it. Alert"),
-                ((75, 75, 80), (0, 0, 0), "needs at most 5 labelled"),
-                ((40, 55, 60), (0, 0, 0), "needs more than 60 labelled minutes to match it. Alert"),
-                ((40, 55, 69), (0, 0, 0), "more than 60 .* With 60, it diagnoses 69 %, which may be"),
-                ((40, 75, 80), (0, 2, 0), "needs 60 labelled .* With 15, .* more incidents")]:
+                ((40, 70, 80), (0, 0, 0), r"needs more than 5 and at most 15 minutes .*: with 15, it gains 0 points"),
+                ((75, 75, 80), (0, 0, 0), r"needs at most 5 minutes .*: with 5, it gains \+5 points \(\+2 to \+8\)"),
+                ((40, 55, 60), (0, 0, 0), r"needs more than 60 minutes .*: with 60, it gains -10 points"),
+                ((40, 75, 80), (0, 2, 0), "needs more than 15 and at most 60 minutes"),
+                ((75, 75, 80), (2, 2, 2), "needs more than 60 minutes .* clearly more incidents")]:
             said = " ".join(" ".join(answer.terminal_lines(result_of(scratch, incidents), [])).split())
             with self.subTest(words):
-                self.assertRegex(said, r"^On lte, the unchanged pretrained model diagnoses 70 % \(65 to 75\) "
-                                       rf"of the faults, with 0 incidents \(0 to 7\) "
-                                       f"in a healthy hour, .* {words}")
-                self.assertIn("Alert rules diagnose 45 % (39 to 51), with 0 incidents. Among faults, "
-                              "80 % (73 to 86) of the unchanged model's incidents are right. target", said)
+                self.assertRegex(said, r"^On lte: - Unchanged, the pretrained model diagnoses 70 % \(65 to 75\) "
+                                       r"of the faults, with 0 false incidents in a healthy hour. Fine-tuning on "
+                                       rf"60 labelled minutes adds 0 points \(-1 to \+1\), .* scratch {words}.* - "
+                                       r"Unchanged, mine.py .* - Alert rules diagnose 45 % \(39 to 51\)")
+
+    def test_minutes_need_a_paired_interval_and_not_only_a_value(self):
+        self.assertEqual(result_of((40, 72, 90)).need_of("pretrained", "lte"), (5, 15))
+        self.assertEqual(result_of((40, 72, 90), spread=4).need_of("pretrained", "lte"), (5, 60))
+        self.assertIn("too small to say", answer.on_scratch(result_of((69, 70, 71), spread=4), "pretrained", "lte"))
 
     def test_a_gain_has_the_interval_of_the_faults_that_differ_also_with_one_seed(self):
         whole = result_of((70, 70, 70))
@@ -68,13 +72,15 @@ class Answer(unittest.TestCase):
         self.assertEqual([round(each, 2) for each in gain], [0, -0.15, 0.15])
 
     def test_each_source_has_its_own_minutes(self):
-        rows = answer.table_of(result_of((40, 55, 69)), has_intervals=False)
-        self.assertEqual([(row[1], row[-1]) for row in rows[1:]],
-                         [("pretrained", "more than 60 min"), ("mine.py", "15 min"), ("scratch", "-")])
+        result = result_of((40, 55, 60))
+        self.assertEqual([result.need_of(each, "lte") for each in ("pretrained", "mine.py")], [(60, None), (5, 15)])
 
-    def test_a_model_that_reports_all_the_time_is_marked(self):
-        *_, scratch = answer.table_of(result_of((40, 55, 69), incidents=(2, 0, 0)), has_intervals=False)
-        self.assertEqual(scratch[3:5], ["40*; 120 of 120", "55; 0 of 0"])
+    def test_the_table_has_one_figure_in_a_cell_and_marks_a_model_that_reports_all_the_time(self):
+        heads, *_, noisy, calm, _ = answer.table_of(result_of((40, 55, 69), incidents=(2, 0, 0)), "lte")
+        self.assertEqual([heads, noisy, calm],
+                         [["model", "minutes", "diagnosed, %", "points added", "false incidents/h", "all incidents/h"],
+                          ["from scratch", "5", "40 (35 to 46)*", "", "120", "120"],
+                          ["", "15", "55 (49 to 61)", "", "0", "0"]])
 
     def test_the_axis_of_incidents_has_room_for_all_targets(self):
         _, row = pictures.plt.subplots(1, 2, sharey=True)
@@ -109,10 +115,10 @@ class Forecasts(unittest.TestCase):
     def test_one_that_cannot_be_quiet_is_marked_and_changes_no_other_figure(self):
         quiet, eager = (self.result_of(scratch) for scratch in ({0: 0.3, 900: 0.3}, {900: 0.05}))
         for result in quiet, eager:
-            self.assertIn("0.4 s, where the best timeout takes 0.6 s", answer.sentence_on(result, "lte"))
-        self.assertEqual([answer.table_of(result, has_intervals=False)[-1][3] for result in (quiet, eager)],
-                         ["0.3", "0.05*"])
-        self.assertEqual([each.minutes_to_match("pretrained", "lte") for each in (quiet, eager)], [5, None])
+            self.assertRegex(" ".join(answer.paragraphs_on(result, "lte")), "after 0.4 s.* timeout takes 0.6 s")
+        self.assertEqual([answer.table_of(result, "lte")[-1][2] for result in (quiet, eager)], ["0.3", "0.05*"])
+        self.assertAlmostEqual(quiet.at("pretrained", "lte", 5, "gain_from_scratch").value, 0.25)
+        self.assertEqual(eager.need_of("pretrained", "lte"), (5, None))
         self.assertAlmostEqual(eager.at("scratch", "lte", 5, "false_positives").value, 900)
 
 
@@ -127,7 +133,7 @@ class Plan(InFolder):
         experiment = self.experiment_of("--from=lan --topology=lan --minutes=5 --runs=2")
         steps = []
 
-        def trained(_, part, recipes, data, jobs):
+        def trained(_, part, recipes, data, jobs, spared):
             steps.append({option for job in jobs for option in job.options})
             return [Path("trained.ncm")] * len(recipes)
 
@@ -139,6 +145,7 @@ class Plan(InFolder):
 
         with mock.patch.object(Workshop, "trained", trained), mock.patch.object(Classifier, "scores", scores):
             self.assertEqual(list(experiment.scores().seed), [0, 1])
+        del steps[2::4]  # the healthy minutes have the seeds of the labelled ones
         seeds = [option for step in steps for option in step if option.startswith("--RngRun")]
         self.assertEqual((len(seeds), len(set(seeds))), (14, 14))
         self.assertEqual(["--stretch=0.75:1" in step for step in steps], [False, False, True] * 2)
@@ -148,7 +155,8 @@ class Plan(InFolder):
         Path("more.yaml").write_text("far: {topology: starlink}\n")
         experiment = self.experiment_of("--nodes=3 --cases=cases.yaml "
                                         "--from=lte,lossy,more.yaml,models/core.ncm,lstm,scratch")
-        self.assertEqual(list(experiment.sources), ["pretrained", "lte", "lossy", "far", "core.ncm", "lstm"])
+        self.assertEqual(list(experiment.sources),
+                         ["pretrained", "unlabelled", "lte", "lossy", "far", "core.ncm", "lstm"])
         self.assertIn("--nodes=3", experiment.sources["far"].workshop.comparison.cases[0].options)
         self.assertEqual(experiment.sources["lstm"].name, "lstm-vitals.ncm")
 

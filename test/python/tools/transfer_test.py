@@ -36,11 +36,12 @@ class Transfer(InFolder):
         said, table = self.transfer(line)
         shares = table.loc["faults_named"].value
         self.assertEqual(list(shares.index), [("mine.py", 0), ("mine.py", 1), ("pretrained", 0),
-                                              ("pretrained", 1), ("scratch", 1), ("wan", 0), ("wan", 1)])
+                                              ("pretrained", 1), ("scratch", 1), ("unlabelled", 0),
+                                              ("unlabelled", 1), ("wan", 0), ("wan", 1)])
         self.assertGreater(shares["mine.py", 1], shares["mine.py", 0])
         self.assertGreater(shares["scratch", 1], shares["mine.py", 0])
         self.assertGreater(table.value["alert_rules_faults_named", "pretrained", 0], shares["mine.py", 0])
-        self.assertRegex(said, rf"\n\nOn lan, .* diagnoses {100 * shares['pretrained', 0]:.0f} %")
+        self.assertRegex(said, rf"\n\nOn lan:\n.* diagnoses {100 * shares['pretrained', 0]:.0f} %")
         self.assertIn("one training seed", " ".join(said.split()))
         for name in ("curve.png", "matrix.png", "curve.svg", "matrix.svg", "transfer.md"):
             self.assertTrue(Path("out", name).exists(), name)
@@ -60,7 +61,7 @@ class Transfer(InFolder):
                 self.assertEqual(times.drop("vitals.ncm").nunique(), 3)
                 self.assertTrue((own.loc["detection_s"].low < times).all())
                 self.assertEqual(own.loc["false_positives"].value.drop("scratch").nunique(), 1)
-        self.assertIn("where the best timeout takes", " ".join(said.split()))
+        self.assertIn("The best timeout takes", " ".join(said.split()))
 
 
 if __name__ == "__main__":

@@ -37,6 +37,7 @@ VerdictHeader()
 NeuralFiles::NeuralFiles(const ChosenFiles& files)
     : m_verdictFile(files.Open("verdicts.csv", VerdictHeader())),
       m_observationFile(files.Open("observations.csv", ObservationHeader(files.profile))),
+      m_measurements(files),
       m_columns(neural::FeatureNames(files.profile).size())
 {
 }
@@ -44,6 +45,7 @@ NeuralFiles::NeuralFiles(const ChosenFiles& files)
 void
 NeuralFiles::Watch(Ptr<NeuralObserver> observer)
 {
+    m_measurements.Watch(observer);
     if (m_observationFile)
     {
         observer->TraceConnectWithoutContext("Observation",
@@ -101,6 +103,7 @@ NeuralFiles::OnObservation(Time time,
 void
 NeuralFiles::Commit()
 {
+    m_measurements.Commit();
     for (auto* file : {&m_verdictFile, &m_observationFile})
     {
         if (*file)

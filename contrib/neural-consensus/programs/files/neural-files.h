@@ -3,6 +3,7 @@
 #define NEURAL_FILES_H
 
 #include "chosen-files.h"
+#include "measurement-file.h"
 
 #include "ns3/neural-failure-detector.h"
 #include "ns3/neural-observer.h"
@@ -14,7 +15,7 @@
 namespace ns3
 {
 
-/** What neural detectors see and say: observations.csv and verdicts.csv, if they are chosen. */
+/** What neural detectors see and say: observations.csv, measurements.csv and verdicts.csv. */
 class NeuralFiles
 {
   public:
@@ -35,6 +36,7 @@ class NeuralFiles
 
     std::unique_ptr<RowWriter> m_verdictFile;
     std::unique_ptr<RowWriter> m_observationFile;
+    MeasurementFile m_measurements;
     std::size_t m_columns; //!< of features in observations.csv
     std::string m_row;     //!< reused
 };

@@ -18,6 +18,10 @@ MigrateRetiredOptions(std::vector<boost::program_options::option>& options,
 {
     // In lower case, each with its default.
     static const std::map<std::string, std::string> retired{
+        {"all-layers", "true"},
+        {"all-windows", "true"},
+        {"average-with", ""},
+        {"weights-only", "true"},
         {"label-strategy", "plan"},
         {"silence-trace", "false"},
         {"ns3::neuralfailuredetector::slownessalarm", "false"},
@@ -38,7 +42,7 @@ MigrateRetiredOptions(std::vector<boost::program_options::option>& options,
             boost::replace_all(value, ",worth=", ",cost=");
         }
         const auto found = retired.find(name);
-        if (found == retired.end())
+        if (found == retired.end() || known.find_nothrow(name, false))
         {
             kept.push_back(option);
         }

@@ -106,7 +106,7 @@ WriteRuns(nlohmann::ordered_json runs, const std::string& file)
     }
     names.Shorten(runs);
     WritePage("run",
-              {"run", "table", "sheet", "timeline", "network", "details", "story", "main"},
+              {"run", "table", "sheet", "timeline", "network", "why", "details", "story", "main"},
               runs,
               file);
 }

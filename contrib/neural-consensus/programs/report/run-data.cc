@@ -7,6 +7,7 @@
 #include "programs/files/history-reader.h"
 #include "programs/files/line-reader.h"
 #include "programs/files/short-words.h"
+#include "run-explanations.h"
 #include "run-heartbeats.h"
 #include "run-verdicts.h"
 #include "stored-brief.h"
@@ -183,22 +184,26 @@ NumbersIn(std::string_view cell)
 Json
 ReadIncidents(const std::string& path)
 {
-    codec::CsvTable table(path,
-                          {"start_s",
-                           "end_s",
-                           "detector",
-                           "class",
-                           "target",
-                           "proven",
-                           "diagnosis",
-                           "outcome",
-                           "truth",
-                           "baseless",
-                           "faults",
-                           "known_s",
-                           "congested"},
-                          {"cause", "incident", "opened_s", "closed_s", "false_s"},
-                          {"baseless", "faults", "known_s", "congested"});
+    codec::CsvTable table(
+        path,
+        {"start_s",
+         "end_s",
+         "detector",
+         "class",
+         "target",
+         "proven",
+         "diagnosis",
+         "outcome",
+         "truth",
+         "baseless",
+         "faults",
+         "known_s",
+         "congested",
+         "cause",
+         "incident",
+         "confidence"},
+        {"opened_s", "closed_s", "false_s", "kind", "overlaps"},
+        {"baseless", "faults", "known_s", "congested", "cause", "incident", "confidence"});
     Json incidents = Json::array();
     while (table.Next())
     {
@@ -216,7 +221,10 @@ ReadIncidents(const std::string& path)
              {"why", ExplainTruth(table.Cell(8))},
              {"origin", OriginOfIncident(isBaseless, isCongested)},
              {"faults", NumbersIn(table.Cell(10))},
-             {"known", MicrosOf(table, 11)}});
+             {"known", MicrosOf(table, 11)},
+             {"cause", table.Cell(13)},
+             {"number", table.Cell(14)},
+             {"confidence", table.Cell(15).empty() ? Json() : Json(table.Number<double>(15))}});
     }
     return incidents;
 }
@@ -420,6 +428,10 @@ ReadRunData(const std::string& folder, const std::string& name, bool quiet)
     run["incidents"] = exists("incident-spells.csv")
                            ? WithMisses(ReadIncidents(path("incident-spells.csv")), incidents)
                            : incidents;
+    if (exists("spell-explanations.csv"))
+    {
+        AddExplanations(folder, run["servers"], run["incidents"]);
+    }
     if (exists("incident-log.csv"))
     {
         run["incidentLog"] = ReadIncidentLog(path("incident-log.csv"));

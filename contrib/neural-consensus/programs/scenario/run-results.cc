@@ -389,14 +389,7 @@ RunResults::Recording::WriteFiles(const faults::FaultLabeller& labels,
     }
     if (m_options.Writes("incidents.csv"))
     {
-        for (const auto& [name, write] : {std::pair("/incidents.csv", &WriteIncidents),
-                                          {"/incident-spells.csv", &WriteIncidentSpells},
-                                          {"/incident-log.csv", &WriteIncidentLog}})
-        {
-            AtomicFile file(m_options.out + name);
-            write(file.Stream(), summary.GetIncidents());
-            file.Commit();
-        }
+        WriteIncidentFiles(m_options.out, summary.GetIncidents());
         AtomicFile file(m_options.out + "/congestion.csv");
         WriteCongestion(file.Stream(), summary.GetSetting().congestion);
         file.Commit();

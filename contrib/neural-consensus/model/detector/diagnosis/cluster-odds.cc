@@ -22,11 +22,39 @@ constexpr float HYSTERESIS = 2.5;
 
 } // namespace
 
+std::optional<float>
+ClusterOdds::Of(const Incident& incident) const
+{
+    std::optional<float> odds;
+    for (const Link& link : LinksOf(incident.paths))
+    {
+        odds = links.contains(link) ? std::max(odds, std::optional(links.at(link))) : odds;
+    }
+    if (const auto own = servers.find(incident.server); own != servers.end())
+    {
+        const auto& [slow, isFailing, lie] = own->second;
+        odds = slow.contains(incident.cause) ? slow.at(incident.cause) : lie;
+    }
+    return odds;
+}
+
+double
+ScoreOf(double odds)
+{
+    return 1 / (1 + std::exp(-odds));
+}
+
 OddsThreshold::OddsThreshold(double wrongReports)
     : m_opening(
           static_cast<float>(std::min(USUAL_THRESHOLD - RISE_PER_DECADE * std::log10(wrongReports),
                                       HIGHEST_THRESHOLD)))
 {
+}
+
+float
+OddsThreshold::Opening() const
+{
+    return m_opening;
 }
 
 bool

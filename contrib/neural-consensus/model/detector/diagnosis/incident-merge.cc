@@ -69,6 +69,24 @@ IncidentMerge::GetReports()
     return m_reports;
 }
 
+IncidentExplainer&
+IncidentMerge::GetExplainer()
+{
+    return m_explainer;
+}
+
+const ClusterOdds&
+IncidentMerge::GetOdds() const
+{
+    return *m_odds;
+}
+
+const OddsThreshold&
+IncidentMerge::GetThreshold() const
+{
+    return m_threshold;
+}
+
 std::vector<IncidentBook::Event>
 IncidentMerge::Step(TimeSpan run)
 {
@@ -76,19 +94,27 @@ IncidentMerge::Step(TimeSpan run)
     m_outages.Step(view, m_book);
     m_cuts.Step(view, m_book);
     const ClusterOdds& odds = m_learned ? m_learned->Step(view) : m_pooled.Step(view);
+    m_odds = &odds;
     m_slowness.Step(view, odds, m_threshold, m_book);
     for (LieIncidents& incidents : m_lies)
     {
         incidents.Step(view, odds, m_threshold, m_book);
     }
     m_votes.Step(view, m_book);
-    return m_held ? m_held->Step(run.end, m_book) : m_book.TakeEvents();
+    auto events = m_held ? m_held->Step(run.end, m_book) : m_book.TakeEvents();
+    m_explainer.Step(view, odds, m_learned ? &*m_learned : nullptr, events);
+    return events;
 }
 
 std::vector<Incident>
 IncidentMerge::OpenIncidents() const
 {
-    return m_held ? m_held->OpenIncidents() : m_book.OpenIncidents();
+    std::vector<Incident> open = m_held ? m_held->OpenIncidents() : m_book.OpenIncidents();
+    for (Incident& incident : open)
+    {
+        m_explainer.Complete(incident);
+    }
+    return open;
 }
 
 } // namespace ns3::neural

@@ -4,6 +4,7 @@
 
 #include "cut-incidents.h"
 #include "held-incidents.h"
+#include "incident-explainer.h"
 #include "learned-odds.h"
 #include "lie-incidents.h"
 #include "outage-incidents.h"
@@ -40,6 +41,13 @@ class IncidentMerge
     /** @return where the caller keeps the detector's reports up to date */
     Reports& GetReports();
 
+    /** @return where the caller keeps up to date what the observers see */
+    IncidentExplainer& GetExplainer();
+
+    /** @return those of the last step */
+    const ClusterOdds& GetOdds() const;
+    const OddsThreshold& GetThreshold() const;
+
     /**
      * To be called every DIAGNOSIS_STEP, but not necessarily after seconds without any sign of
      * life.
@@ -58,11 +66,13 @@ class IncidentMerge
     OutageIncidents m_outages;
     CutIncidents m_cuts;
     std::optional<LearnedOdds> m_learned;
-    PooledOdds m_pooled; //!< without a cluster network
+    PooledOdds m_pooled;                //!< without a cluster network
+    const ClusterOdds* m_odds{nullptr}; //!< of one of these two
     OddsThreshold m_threshold;
     SlownessIncidents m_slowness;
     std::vector<LieIncidents> m_lies;
     VoteIncidents m_votes;
+    IncidentExplainer m_explainer;
 };
 
 } // namespace ns3::neural

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
+#include <format>
 #include <map>
 #include <tuple>
 
@@ -175,7 +177,47 @@ DescribeOnce(const Incident& incident)
     return server + " " + state + (hasCause ? ": " + FailureCauseName(incident.cause) : "");
 }
 
+/** @return with two digits and more decimals, and from 1,000 ms on in seconds */
+std::string
+WithUnit(double value, const std::string& unit, int more = 0)
+{
+    constexpr double MS = 1000;
+    constexpr double NEGLIGIBLE = 0.001;
+    if (unit == "ms" && value >= MS)
+    {
+        return WithUnit(value / MS, "s", more);
+    }
+    const int decimals =
+        value < NEGLIGIBLE ? 0 : 1 - static_cast<int>(std::floor(std::log10(value)));
+    const bool isWhole = more == 0 && value == std::round(value);
+    return std::format("{:.{}f}", value, isWhole ? 0 : std::max(decimals, 0) + more) +
+           (unit.empty() ? "" : " " + unit);
+}
+
+/** @return the further decimals with which a value differs from the usual one, if up to two do */
+int
+DecimalsToDiffer(double value, double usual)
+{
+    for (int more = 0; more <= 2; ++more)
+    {
+        if (WithUnit(value, "ms", more) != WithUnit(usual, "ms", more))
+        {
+            return more;
+        }
+    }
+    return 0;
+}
+
 } // namespace
+
+void
+Incident::TakeExplanationsOf(const Incident& other)
+{
+    explanations = other.explanations;
+    scores = other.scores;
+    overlaps = other.overlaps;
+    confidence = other.confidence;
+}
 
 const char*
 IncidentChangeName(IncidentChange change)
@@ -214,6 +256,37 @@ Describe(const Incident& incident)
     }
     // After a list of servers, a comma would make the count one of them.
     return DescribeOnce(incident) + (incident.paths.empty() ? ", " + count : " (" + count + ")");
+}
+
+std::string
+Describe(const Explanation& explanation)
+{
+    const auto& [name, unit, value, usual, low, high, share, server, observers] = explanation;
+    if (name == "silence" && std::isnan(share) && server != 0 && !std::isnan(value))
+    {
+        return std::format("{} did not hear {} for {}, usually at most {}",
+                           observers.empty() ? "the others" : ListServers(observers),
+                           server,
+                           WithUnit(value, unit),
+                           WithUnit(high, unit));
+    }
+    const int more = std::isnan(value + usual) ? 0 : DecimalsToDiffer(value, usual);
+    return name + (std::isnan(value) ? "" : " " + WithUnit(value, unit, more)) +
+           (std::isnan(usual) ? "" : ", usually " + WithUnit(usual, unit, more)) +
+           (observers.empty() ? "" : ", seen by " + ListServers(observers));
+}
+
+bool
+IsScored(const Incident& incident)
+{
+    return incident.detail == Incident::Detail::NONE &&
+           (HasCause(incident.failureClass) || incident.failureClass == FailureClass::BYZANTINE);
+}
+
+bool
+Shows(Path path, const Incident& incident)
+{
+    return path.from == incident.server || incident.paths.contains(path);
 }
 
 std::string

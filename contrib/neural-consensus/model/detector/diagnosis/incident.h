@@ -6,10 +6,12 @@
 
 #include <chrono>
 #include <cstdint>
+#include <limits>
 #include <optional>
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace ns3::neural
 {
@@ -63,6 +65,22 @@ struct Path
 /** Two servers, the lower id first. */
 using Link = std::pair<uint32_t, uint32_t>;
 
+/** A measurement that has driven an incident. A figure that it does not have is NaN. */
+struct Explanation
+{
+    static constexpr double NONE = std::numeric_limits<double>::quiet_NaN();
+
+    std::string measurement;        //!< such as "write time"
+    std::string unit{};             //!< of the next four figures
+    double value{NONE};             //!< the highest one of the last second
+    double usual{NONE};             //!< the median of calm times
+    double usualLow{NONE};          //!< a tenth of the calm times is below
+    double usualHigh{NONE};         //!< a tenth of them is above
+    double share{NONE};             //!< of the effect that all measurements have on the score
+    uint32_t server{0};             //!< that it is about; 0 for the incident's links
+    std::set<uint32_t> observers{}; //!< that have seen it
+};
+
 /** A span in which one fact holds about a cluster. */
 struct Incident
 {
@@ -79,6 +97,14 @@ struct Incident
         ACCUSED        //!< byzantine, by the word of the protocol on other servers
     };
 
+    /** What the model makes of the last second, from 0 to 1. */
+    struct Scores
+    {
+        double actual{0};
+        double without{0};       //!< with the explanations' measurements at their usual values
+        double withoutOthers{0}; //!< with three other measurements there, drawn at random
+    };
+
     TimeSpan span; //!< from the first report, up to the last sign of the fact so far
     FailureClass failureClass{FailureClass::HEALTHY};
     uint32_t server{0};     //!< 0 if it concerns paths, or all servers
@@ -93,6 +119,15 @@ struct Incident
     //! Until the resource of the cause is used up, if its trend goes on as a straight line
     std::optional<std::chrono::nanoseconds> timeLeft{};
     std::set<uint32_t> accusers{}; //!< the servers whose word it is, with Detail::ACCUSED
+
+    // These are from the moment at which it was opened, or got new words.
+    std::vector<Explanation> explanations{}; //!< up to three, the strongest first
+    std::optional<Scores> scores{};          //!< if the explanations come from a model
+    uint32_t overlaps{0}; //!< other incidents about its servers, open in the last 15 s
+    double confidence{0}; //!< the chance that it is right
+
+    /** Copies these last four members. */
+    void TakeExplanationsOf(const Incident& other);
 };
 
 /** What can happen to an incident. */
@@ -114,6 +149,15 @@ bool HaveSameWords(const Incident& a, const Incident& b);
 
 /** @return such as "1, 2 cut off from 3, 4, 5" or "1 about to crash: memory" */
 std::string Describe(const Incident& incident);
+
+/** @return such as "write time 140 ms, usually 2 ms, seen by 1, 3" */
+std::string Describe(const Explanation& explanation);
+
+/** @return whether a model's score has opened it, and no silence, proof or other rule */
+bool IsScored(const Incident& incident);
+
+/** @return whether the receiver of the path observes the incident's server, or one of its paths */
+bool Shows(Path path, const Incident& incident);
 
 /** @return such as "memory, empty in 40 s at this rate"; nothing without a time left */
 std::string DescribeTimeLeft(const Incident& incident);

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <utility>
 
 namespace ns3::neural
 {
@@ -23,6 +24,7 @@ constexpr float BENEFIT_OF_DOUBT = 3;
 constexpr float BENEFIT_BESIDE_LIAR = 6;
 /** Many servers recover at the last moment, so these odds stay low even before a crash. */
 constexpr float ODDS_OF_WARNING = -2;
+constexpr std::size_t STEPS_TO_RESCORE = 5;
 
 ClusterNetwork::ServerOdds
 Corroborated(ClusterNetwork::ServerOdds odds, std::vector<ClusterNetwork::ServerOdds> alone)
@@ -44,7 +46,8 @@ Corroborated(ClusterNetwork::ServerOdds odds, std::vector<ClusterNetwork::Server
 
 LearnedOdds::LearnedOdds(ClusterNetwork network, Nanos tick)
     : m_network(std::move(network)),
-      m_tick(tick)
+      m_tick(tick),
+      m_past(STEPS_TO_RESCORE)
 {
 }
 
@@ -65,24 +68,64 @@ LearnedOdds::Step(const ClusterView& view)
         return m_odds;
     }
     m_lastStep = view.Now();
-    std::vector<ClusterNetwork::Row> rows;
+    Rows rows;
+    std::ranges::copy_if(m_rows, std::back_inserter(rows), [&](const auto& each) {
+        return view.Now() - each.second.time <= m_tick + DIAGNOSIS_STEP &&
+               !view.IsRemoved(each.first.to);
+    });
+    m_steps += rows.empty() ? 0 : 1;
+    m_past.push_back({m_network.GetStates(), std::move(rows)});
+    m_odds = Judge(m_network, m_past.back().rows);
+    if (m_steps <= CLUSTER_FIRST_STEPS)
+    {
+        m_odds = {{}, {}, true};
+    }
+    return m_odds;
+}
+
+std::vector<float>
+LearnedOdds::Rescore(const Incident& incident, std::span<const Counterfactual> cases) const
+{
+    ClusterNetwork network = m_network;
+    Rows rows;
+    std::vector<float> odds;
+    for (const Counterfactual& each : cases)
+    {
+        const bool hasUsualDisks = each.putBack[std::to_underlying(Measured::WRITE_TIME)];
+        ClusterOdds last;
+        network.SetStates(m_past.front().before);
+        for (const PastStep& step : m_past)
+        {
+            rows = step.rows;
+            for (auto& [path, row] : rows)
+            {
+                each.Apply(path, row.features);
+                row.hasDiskAlarm = row.hasDiskAlarm && !hasUsualDisks;
+            }
+            last = Judge(network, rows);
+        }
+        odds.push_back(last.Of(incident).value_or(-CERTAIN_ODDS));
+    }
+    return odds;
+}
+
+ClusterOdds
+LearnedOdds::Judge(ClusterNetwork& network, const Rows& rows)
+{
+    std::vector<ClusterNetwork::Row> inputs;
     std::map<uint32_t, std::size_t> runningOut; // by server, the rows that show it
     std::map<uint32_t, std::size_t> diskAlarms;
-    for (const auto& [path, latest] : m_rows)
+    for (const auto& [path, latest] : rows)
     {
-        if (view.Now() - latest.time <= m_tick + DIAGNOSIS_STEP && !view.IsRemoved(path.to))
-        {
-            rows.push_back({{path.to, path.from}, latest.features.data()});
-            runningOut[path.from] += IsRunningOut(latest.features) ? 1 : 0;
-            diskAlarms[path.from] += latest.hasDiskAlarm ? 1 : 0;
-        }
+        inputs.push_back({{path.to, path.from}, latest.features.data()});
+        runningOut[path.from] += IsRunningOut(latest.features) ? 1 : 0;
+        diskAlarms[path.from] += latest.hasDiskAlarm ? 1 : 0;
     }
-    ClusterNetwork::Odds found = m_network.Step(rows);
-    m_odds = {{}, {}, true};
-    m_steps += rows.empty() ? 0 : 1;
-    if (m_steps <= CLUSTER_FIRST_STEPS || rows.empty())
+    ClusterNetwork::Odds found = network.Step(inputs);
+    ClusterOdds result{{}, std::move(found.links), true};
+    if (rows.empty())
     {
-        return m_odds;
+        return result;
     }
     const auto lieOf = [](const auto& server) { return server.second[LIE_OUTPUT]; };
     const uint32_t likeliestLiar = std::ranges::max_element(found.servers, {}, lieOf)->first;
@@ -92,7 +135,7 @@ LearnedOdds::Step(const ClusterView& view)
         each[LIE_OUTPUT] -= id == likeliestLiar ? BENEFIT_OF_DOUBT : BENEFIT_BESIDE_LIAR;
         const std::size_t observers = found.alone.at(id).size();
         const ClusterNetwork::ServerOdds odds = Corroborated(each, std::move(found.alone.at(id)));
-        ClusterOdds::Server& server = m_odds.servers[id];
+        ClusterOdds::Server& server = result.servers[id];
         for (const FailureCause cause : {FailureCause::PROCESSOR,
                                          FailureCause::MEMORY,
                                          FailureCause::DISK,
@@ -108,8 +151,7 @@ LearnedOdds::Step(const ClusterView& view)
         server.isFailing = mayCrash && 2 * runningOut[id] >= observers;
         server.lie = odds[LIE_OUTPUT];
     }
-    m_odds.links = std::move(found.links);
-    return m_odds;
+    return result;
 }
 
 } // namespace ns3::neural

@@ -4,7 +4,10 @@
 
 #include "cluster-odds.h"
 #include "cluster-view.h"
+#include "counterfactual.h"
 #include "model/detector/neural/cluster-network.h"
+
+#include <boost/circular_buffer.hpp>
 
 namespace ns3::neural
 {
@@ -28,6 +31,10 @@ class LearnedOdds
     /** To be called at each step of the diagnosis. */
     const ClusterOdds& Step(const ClusterView& view);
 
+    /** Runs its last steps again in each of the cases, as a Rescore. */
+    std::vector<float> Rescore(const Incident& incident,
+                               std::span<const Counterfactual> cases) const;
+
   private:
     struct LatestRow
     {
@@ -36,9 +43,20 @@ class LearnedOdds
         bool hasDiskAlarm{false};
     };
 
+    using Rows = std::vector<std::pair<Path, LatestRow>>;
+
+    struct PastStep
+    {
+        ClusterNetwork::States before;
+        Rows rows;
+    };
+
+    static ClusterOdds Judge(ClusterNetwork& network, const Rows& rows);
+
     ClusterNetwork m_network;
     Nanos m_tick;
     std::map<Path, LatestRow> m_rows;
+    boost::circular_buffer<PastStep> m_past;
     Nanos m_lastStep{};
     std::size_t m_steps{0}; //!< with any rows
     ClusterOdds m_odds{{}, {}, true};

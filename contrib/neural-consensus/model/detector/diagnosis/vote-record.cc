@@ -53,6 +53,13 @@ VoteRecord::TakeDecided(Nanos time, uint32_t validator, uint64_t height)
     }
 }
 
+VoteRecord::Nanos
+VoteRecord::LastVoteOn(Path path) const
+{
+    const auto found = m_received.find(path);
+    return found == m_received.end() ? Nanos() : found->second.time;
+}
+
 bool
 VoteRecord::IsEmpty() const
 {

@@ -41,6 +41,9 @@ class VoteRecord
      */
     bool AreMissing(Path path, TimeSpan heard) const;
 
+    /** @return when the receiver of a path has last got a vote of its sender; 0 if never */
+    Nanos LastVoteOn(Path path) const;
+
   private:
     struct Latest
     {

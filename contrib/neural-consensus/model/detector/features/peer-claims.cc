@@ -35,10 +35,13 @@ PeerClaims::TakeStatus(const detection::PeerArrival& heartbeat, bool isFirst)
 {
     const PeerStatus& status = heartbeat.status;
     const PeerStatus* before = isFirst ? nullptr : Last();
-    // Only a new leader makes a log shorter.
+    const bool isNewTerm = !before || status.attempt != before->attempt;
+    // A new leader may shorten a log long after its term has reached the peer, but only until the
+    // log has changed in that term.
     const bool goesBack =
         before && (status.attempt < before->attempt || status.settled < before->settled ||
-                   (status.attempt == before->attempt && status.progress < before->progress));
+                   (!isNewTerm && m_hasLogChanged && status.progress < before->progress));
+    m_hasLogChanged = !isNewTerm && (m_hasLogChanged || status.progress != before->progress);
     if (goesBack)
     {
         m_wentBack.Add(heartbeat.arrived);

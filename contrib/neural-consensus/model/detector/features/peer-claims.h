@@ -88,6 +88,7 @@ class PeerClaims
     std::array<detection::PeerStatus, 32> m_claims; //!< ring, by count modulo size
     std::size_t m_count{0};
     Nanos m_lastAt{};
+    bool m_hasLogChanged{false}; //!< in the present term
     FadingCount m_wentBack;
     SlidingMaximum m_worstGap{std::chrono::seconds(5)};
     uint16_t m_waiting{0};                            //!< entries that are not durable

@@ -226,6 +226,12 @@ PeerPanel::OnOwnVitals(const detection::VitalSigns& signs)
     m_disks.TakeOwnReading(signs.writeSeconds);
 }
 
+const detection::VitalSigns*
+PeerPanel::VitalsOf(std::size_t index) const
+{
+    return m_peers[index].vitals.Told();
+}
+
 bool
 PeerPanel::HasDiskAlarm(std::size_t index) const
 {

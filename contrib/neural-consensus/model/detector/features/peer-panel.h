@@ -63,6 +63,9 @@ class PeerPanel
     /** Takes what this host tells its peers of itself. */
     void OnOwnVitals(const detection::VitalSigns& signs);
 
+    /** @return what a watched peer has last told of itself; null if nothing */
+    const detection::VitalSigns* VitalsOf(std::size_t index) const;
+
     /** @return whether the DiskAlarm is raised for a peer */
     bool HasDiskAlarm(std::size_t index) const;
 

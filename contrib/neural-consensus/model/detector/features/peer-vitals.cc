@@ -41,9 +41,9 @@ PeerVitals::Take(const detection::VitalSigns& signs)
     for (std::size_t i = 0; i < m_signs.size(); ++i)
     {
         m_signs[i].last = told[i];
-        m_signs[i].mean = m_isTold ? m_signs[i].mean : told[i];
+        m_signs[i].mean = m_told ? m_signs[i].mean : told[i];
     }
-    m_isTold = true;
+    m_told = signs;
     m_isNew = true;
 }
 
@@ -84,7 +84,7 @@ PeerVitals::Fill(float* row) const
         {
             const double usual = std::max(sign.usual.Get(), 0.01);
             const double change = (sign.last - sign.mean) / usual;
-            row[column] = m_isTold ? static_cast<float>(std::min(sign.last / usual, 2.0)) : 1;
+            row[column] = m_told ? static_cast<float>(std::min(sign.last / usual, 2.0)) : 1;
             row[column + 1] = static_cast<float>(std::clamp(change, -2.0, 2.0));
         }
         column += 2;

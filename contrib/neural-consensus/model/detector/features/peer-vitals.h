@@ -23,6 +23,12 @@ class PeerVitals
     /** A tick: once a second what it told last becomes part of what is usual. */
     void TakeTick(Nanos now);
 
+    /** @return what it told last; null before the first time */
+    const detection::VitalSigns* Told() const
+    {
+        return m_told ? &*m_told : nullptr;
+    }
+
     /** Fills NC_VITAL_COLUMNS, and the columns of the noise. */
     void Fill(float* row) const;
 
@@ -66,8 +72,8 @@ class PeerVitals
     Noise m_memoryNoise{0.01};
     Noise m_quotaNoise{0.01};
     std::array<Sign, 8> m_signs; //!< in the order of the columns, of which each has two
-    bool m_isTold{false};        //!< whether anything was
-    bool m_isNew{false};         //!< since the last tick
+    std::optional<detection::VitalSigns> m_told;
+    bool m_isNew{false};                      //!< since the last tick
     Nanos m_learnt{-std::chrono::seconds(1)}; //!< when means and medians last took the signs in
 };
 

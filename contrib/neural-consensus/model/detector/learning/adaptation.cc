@@ -2,7 +2,6 @@
 
 #include "evaluation.h"
 #include "model/detector/neural/calibration.h"
-#include "model/detector/neural/model-file.h"
 #include "split-mix.h"
 #include "window-dataset.h"
 
@@ -36,14 +35,14 @@ ParseKnown(const std::string& name)
 }
 
 TrainingData
-WindowsToAdaptTo(const WindowDataset& dataset, bool allWindows)
+WindowsToAdaptTo(const WindowDataset& dataset, std::size_t runs)
 {
     TrainingData data;
     data.dataset = &dataset;
-    for (std::size_t i = 0; i < dataset.Windows().size(); ++i)
+    for (std::size_t i = 0; i < dataset.Windows().size() && dataset.Windows()[i].run < runs; ++i)
     {
-        data.Add(static_cast<uint32_t>(i), false, allWindows);
-        data.Add(static_cast<uint32_t>(i), true, allWindows);
+        data.Add(static_cast<uint32_t>(i), false, true);
+        data.Add(static_cast<uint32_t>(i), true, true);
     }
     if (data.training.empty())
     {
@@ -51,47 +50,6 @@ WindowsToAdaptTo(const WindowDataset& dataset, bool allWindows)
                                     std::to_string(dataset.WindowLength()) + " ticks at least");
     }
     return data;
-}
-
-bool
-HoldOut(TrainingData& data)
-{
-    static constexpr uint32_t PARTS = 4;
-    const std::vector<LabelledWindow>& windows = data.dataset->Windows();
-    std::map<uint32_t, std::set<std::chrono::nanoseconds>> times; // by run
-    for (const uint32_t index : data.training)
-    {
-        times[windows[index].run].insert(windows[index].time);
-    }
-    const auto isHeld = [&times](const LabelledWindow& window) {
-        if (times.size() >= PARTS)
-        {
-            return window.run % PARTS == PARTS - 1;
-        }
-        const auto& ofRun = times.at(window.run);
-        return (*ofRun.rbegin() - window.time) * PARTS < *ofRun.rbegin() - *ofRun.begin();
-    };
-    std::set<FailureClass> trained;
-    for (const uint32_t index : data.training)
-    {
-        if (!isHeld(windows[index]))
-        {
-            trained.insert(windows[index].label);
-        }
-    }
-    TrainingData split{data.dataset, {}, {}};
-    for (const uint32_t index : data.training)
-    {
-        split.Add(index, isHeld(windows[index]) && trained.count(windows[index].label) > 0, true);
-    }
-    const auto isHealthy = [&windows](uint32_t index) { return windows[index].IsHealthy(); };
-    if (std::none_of(split.training.begin(), split.training.end(), isHealthy) ||
-        std::none_of(split.validation.begin(), split.validation.end(), isHealthy))
-    {
-        return false;
-    }
-    data = std::move(split);
-    return true;
 }
 
 void
@@ -118,18 +76,6 @@ KeepEpisodes(TrainingData& data, std::size_t most, uint64_t seed)
     {
         std::erase_if(*side, isLeftOut);
     }
-}
-
-std::vector<Stage>
-StagesOf(const TrainingConfig& config)
-{
-    std::vector<Stage> stages{{config, config.allLayers}};
-    if (!config.freezeEncoder && !config.allLayers)
-    {
-        stages.push_back({config, true});
-        stages.back().config.learningRate *= 0.1;
-    }
-    return stages;
 }
 
 std::array<double, CLASS_COUNT>
@@ -161,35 +107,6 @@ WeightsToGoOn(const Calibration& start, const std::array<double, CLASS_COUNT>& l
         weights[i] = labelled[i] > 0 ? static_cast<float>(expected * total / labelled[i]) : 0;
     }
     return weights;
-}
-
-void
-AverageWeights(StoredModel& model, const StoredModel& other)
-{
-    const auto average = [](std::vector<StoredTensor>& own,
-                            const std::vector<StoredTensor>& others) {
-        for (auto& [name, shape, weights] : own)
-        {
-            const auto found = std::ranges::find(others, name, &StoredTensor::name);
-            if (found == others.end() || found->shape != shape)
-            {
-                return false;
-            }
-            std::ranges::transform(weights, found->values, weights.begin(), [](float a, float b) {
-                return (a + b) / 2;
-            });
-        }
-        return own.size() == others.size();
-    };
-    if (model.normaliser.Mean() != other.normaliser.Mean() ||
-        model.normaliser.Scale() != other.normaliser.Scale() ||
-        !average(model.tensors, other.tensors) ||
-        (!model.cluster.empty() && !other.cluster.empty() &&
-         !average(model.cluster, other.cluster)))
-    {
-        throw std::invalid_argument("cannot average these models: expected the same layers and "
-                                    "the same scaling of the inputs");
-    }
 }
 
 } // namespace ns3::neural

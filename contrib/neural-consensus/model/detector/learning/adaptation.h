@@ -13,13 +13,12 @@ namespace ns3::neural
 {
 
 struct Calibration; // calibration.h
-struct StoredModel; // model-file.h
 
 /** What is known of the runs of another deployment that a model is adapted to. */
 enum class Known : uint8_t
 {
     NOTHING, //!< what is measured: how often each class occurs
-    HEALTHY, //!< that nothing went wrong: which reports are wrong, and what is anomalous
+    HEALTHY, //!< that nothing went wrong: the weights learn that, and what is anomalous
     LABELS   //!< the class of each peer at each tick: the weights go on learning
 };
 
@@ -31,18 +30,11 @@ Known ParseKnown(const std::string& name);
 
 /**
  * @param dataset outlives the result
- * @param allWindows as for SplitByRun()
- * @return all windows that count, on both sides
+ * @param runs how many of its first runs are those of the deployment
+ * @return all their windows that count, on both sides
  * @throws std::invalid_argument where there is none
  */
-TrainingData WindowsToAdaptTo(const WindowDataset& dataset, bool allWindows = false);
-
-/**
- * Sets a quarter of the training windows aside for validation: every fourth run, or with fewer runs
- * the end of each. A class that occurs only there stays in the training.
- * @return false, and leaves the data alone, if a side would have no healthy window
- */
-bool HoldOut(TrainingData& data);
+TrainingData WindowsToAdaptTo(const WindowDataset& dataset, std::size_t runs);
 
 /**
  * Leaves so many episodes of each class to learn from, as if no more had been labelled. Healthy
@@ -52,19 +44,6 @@ bool HoldOut(TrainingData& data);
  * @param seed of the draw
  */
 void KeepEpisodes(TrainingData& data, std::size_t most, uint64_t seed);
-
-/** A part of an adaptation. */
-struct Stage
-{
-    TrainingConfig config;     //!< how it learns
-    bool encoderLearns{false}; //!< otherwise only the layers behind the encoder do
-};
-
-/**
- * @return first the layers behind the encoder; then, unless the encoder is frozen, all layers at a
- *         tenth of the learning rate. With `allLayers`, there is one stage at the full rate.
- */
-std::vector<Stage> StagesOf(const TrainingConfig& config);
 
 /** @return how much of each class there is to learn from */
 std::array<double, CLASS_COUNT> CountClasses(const TrainingData& data);
@@ -77,13 +56,6 @@ std::array<double, CLASS_COUNT> CountClasses(const TrainingData& data);
  */
 std::array<float, CLASS_COUNT> WeightsToGoOn(const Calibration& start,
                                              const std::array<double, CLASS_COUNT>& labelled);
-
-/**
- * Moves each weight of the classifier and the cluster network of `model` halfway to the same weight
- * of `other`.
- * @throws std::invalid_argument if the two models differ in their inputs or layers
- */
-void AverageWeights(StoredModel& model, const StoredModel& other);
 
 } // namespace ns3::neural
 

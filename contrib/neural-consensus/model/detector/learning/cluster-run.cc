@@ -6,6 +6,7 @@
 #include <map>
 #include <ranges>
 #include <set>
+#include <span>
 
 namespace ns3::neural
 {
@@ -21,12 +22,14 @@ constexpr auto LAG_OF_SYMPTOMS = 600ms;
 /** The features show a fault for so long after its end. */
 constexpr auto TRACE_OF_SYMPTOMS = 4s;
 constexpr auto WARNING_LEAD = 8s;
+/** Downloads and bursts of requests fill a queue for less than this, which is worth no incident. */
+constexpr auto LASTING_QUEUE = 20s;
 
 /** How one thing stands at one step. A later value overrules an earlier one. */
 enum class Standing : uint8_t
 {
     WELL,
-    EXCUSED, //!< by a full queue, or by a fault that has just ended
+    EXCUSED, //!< by a queue that stays full, or by a fault that has just ended
     FAULTY
 };
 
@@ -63,11 +66,13 @@ class StatesAtSteps
     void Add(const TrueState& each)
     {
         const Ends path{each.server, each.peer};
+        const bool isUsual = each.origin == "natural" ||
+                             (each.origin == "queue" && each.end - each.start < LASTING_QUEUE);
         if (each.state == "down" || each.state == "paused" || each.state == "cut")
         {
             Raise(each.state, path, each.start, each.end, Standing::FAULTY);
         }
-        else if (each.origin != "natural")
+        else if (!isUsual)
         {
             Raise(each.state, path, each.start, each.end + TRACE_OF_SYMPTOMS, Standing::EXCUSED);
             if (each.origin != "queue")
@@ -262,6 +267,14 @@ ToClusterRun(const CorpusRun& run, const Normaliser& normaliser)
 
     for (std::size_t step = 0; step < result.steps; ++step)
     {
+        const std::size_t pairs = result.pairs.size();
+        if (!std::ranges::contains(std::span(result.isPresent).subspan(step * pairs, pairs), 1))
+        {
+            result.serverLabels.resize((step + 1) * result.servers * SERVER_OUTPUTS,
+                                       ClusterRun::ANY);
+            result.linkLabels.resize((step + 1) * result.links.size(), ClusterRun::ANY);
+            continue;
+        }
         const StepLabels labels(result, states, step);
         for (uint32_t server = 0; server < result.servers; ++server)
         {

@@ -101,6 +101,22 @@ PartJson(const EvaluationPart& part, std::size_t thinBelow)
             {"episode", ScoringJson(part.episodes, part.episodes.confusion, thinBelow)}};
 }
 
+Json
+ReliabilityJson(const Reliability& reliability)
+{
+    Json bins = Json::array();
+    for (const auto& [weight, confidence, right] : reliability.Bins())
+    {
+        if (weight > 0)
+        {
+            bins.push_back({{"windows", Whole(weight)},
+                            {"confidence", confidence / weight},
+                            {"right", right / weight}});
+        }
+    }
+    return {{"calibration_error", OrNull(reliability.CalibrationError())}, {"bins", bins}};
+}
+
 void
 WriteMetricsRows(const char* scope,
                  const char* unit,
@@ -193,6 +209,8 @@ WriteEvaluationJson(const Evaluation& evaluation, std::ostream& out)
         {"merge_gap_s", seconds(options.episodes.mergeGap)},
         {"identifiable", PartJson(evaluation.identifiable, options.thinBelow)},
         {"all", PartJson(evaluation.all, options.thinBelow)}};
+    document["reliability"] = {{"all", ReliabilityJson(evaluation.ofAll)},
+                               {"failures", ReliabilityJson(evaluation.ofFailures)}};
     if (const auto& headline = evaluation.headline)
     {
         document["headline"] = {{"total", Whole(headline->confusion.Total())},
@@ -243,7 +261,11 @@ WriteEvaluationTable(const Evaluation& evaluation, std::ostream& out)
         WriteTablePart("oracle, by window       ", evaluation.oracle->all.windows, out);
         WriteTablePart("oracle, by episode      ", evaluation.oracle->all.episodes, out);
     }
-    out << "five classes: mean F1 without pre-failure; macro-F1: with it; in brackets 95 % "
+    out << "calibration error       : "
+        << Decimal(evaluation.ofAll.CalibrationError(), TABLE_DECIMALS, "-") << ", and "
+        << Decimal(evaluation.ofFailures.CalibrationError(), TABLE_DECIMALS, "-")
+        << " where a failure is likeliest\n"
+        << "five classes: mean F1 without pre-failure; macro-F1: with it; in brackets 95 % "
            "intervals\n"
            "identifiable: leaves out moments at which the model's inputs cannot tell the class; "
            "the other figures are over all moments\n";

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 #include <numeric>
+#include <ranges>
 #include <stdexcept>
 #include <tuple>
 
@@ -331,6 +332,27 @@ EvaluateAllRows(const WindowDataset& dataset,
     const auto isScored = [](const LabelledWindow& row) { return row.IsScored(); };
     return EvaluatePart(rows, predicted, AssignEpisodes(rows, options.episodes), options, isScored)
         .windows;
+}
+
+void
+AddReliability(const std::vector<LabelledWindow>& windows,
+               const std::vector<Scores>& scores,
+               Evaluation& evaluation)
+{
+    for (const auto& [window, own] : std::views::zip(windows, scores))
+    {
+        if (!window.IsScored())
+        {
+            continue;
+        }
+        const auto highest = std::ranges::max_element(own.probability);
+        const auto likeliest = static_cast<FailureClass>(highest - own.probability.begin());
+        evaluation.ofAll.Add(*highest, likeliest == window.label, window.weight);
+        if (likeliest != FailureClass::HEALTHY)
+        {
+            evaluation.ofFailures.Add(*highest, likeliest == window.label, window.weight);
+        }
+    }
 }
 
 Evaluation

@@ -1,6 +1,7 @@
 #ifndef EVALUATION_H
 #define EVALUATION_H
 
+#include "reliability.h"
 #include "window-dataset.h"
 
 #include "ns3/neural-types.h"
@@ -126,6 +127,8 @@ struct Evaluation
     /** The same of who knows the hidden state, the reference beside it; null where runs have no
      * oracle. */
     std::shared_ptr<const Evaluation> oracle;
+    Reliability ofAll;      //!< of the scored windows, after AddReliability()
+    Reliability ofFailures; //!< of those whose likeliest class is not healthy
 };
 
 /**
@@ -151,6 +154,11 @@ Evaluation Evaluate(const std::vector<LabelledWindow>& windows,
 Scoring EvaluateAllRows(const WindowDataset& dataset,
                         std::vector<FailureClass> predicted,
                         const EvaluationOptions& options);
+
+/** Sets the model's probabilities beside the labels of the scored windows. */
+void AddReliability(const std::vector<LabelledWindow>& windows,
+                    const std::vector<Scores>& scores,
+                    Evaluation& evaluation);
 
 /** Evaluate() of what the oracle of the dataset says. */
 Evaluation EvaluateOracle(const std::vector<LabelledWindow>& windows,

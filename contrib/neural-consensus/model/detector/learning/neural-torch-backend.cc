@@ -41,30 +41,6 @@ OffsetsOfWeights(const TrainingConfig& training, const TrainingData& data)
     return offsets;
 }
 
-/** @return the model with the weights that follow from what is known of the data */
-StoredModel
-LearnOn(StoredModel stored,
-        Known known,
-        TrainingConfig training,
-        const TrainingData& data,
-        TrainingObserver& observer)
-{
-    if (known == Known::NOTHING)
-    {
-        return stored;
-    }
-    if (stored.config.type == ModelType::STREAMING)
-    {
-        return known == Known::LABELS ? ContinueStreaming(stored, training, data, observer)
-                                      : MeasureHealthy(stored, data);
-    }
-    if (known == Known::HEALTHY)
-    {
-        training.classificationWeight = 0; // or it would learn that all peers are always healthy
-    }
-    return ContinueAutoencoder(stored, training, data, observer);
-}
-
 /**
  * A training weights each class to the share that its model expects, which would undo the effect
  * of additional healthy runs.
@@ -145,16 +121,25 @@ class TorchBackend : public Backend
     {
         training.Validate();
         WithTorchErrors([&] {
-            if (training.weightsOnly)
+            const bool isStreaming = stored.config.type == ModelType::STREAMING;
+            if (known != Known::NOTHING)
             {
-                stored.tensors =
-                    LearnOn(WithSharesOf(data, stored), known, training, data, observer).tensors;
-                return;
+                const auto learnOn = isStreaming ? ContinueStreaming : ContinueAutoencoder;
+                StoredModel tuned = learnOn(WithSharesOf(data, stored), training, data, observer);
+                stored.tensors = std::move(tuned.tensors);
+                stored.normaliser = std::move(tuned.normaliser);
             }
-            stored = LearnOn(std::move(stored), known, training, data, observer);
-            StoredModel bare = stored;
-            bare.calibration = {};
-            Recalibrate(*MakeScorer(bare, training.device), data, known, stored.calibration);
+            if (known == Known::HEALTHY && isStreaming)
+            {
+                stored = MeasureHealthy(stored, {data.dataset, data.validation, data.validation});
+            }
+            // A few faults would trade the report rules' false incidents for diagnoses.
+            if (known != Known::LABELS || training.fromScratch)
+            {
+                StoredModel bare = stored;
+                bare.calibration = {};
+                Recalibrate(*MakeScorer(bare, training.device), data, known, stored.calibration);
+            }
         });
         out << EncodeModelFile(stored);
     }

@@ -348,19 +348,16 @@ ContinueStreaming(const StoredModel& start,
                   TrainingObserver& observer)
 {
     StoredModel adapted = start;
-    if (config.fromScratch && start.config.profile == Profile::CORE && !config.weightsOnly)
+    if (config.fromScratch && start.config.profile == Profile::CORE)
     {
         adapted.normaliser = Normaliser::Fit(*data.dataset, data.training);
     }
     at::set_num_threads(config.threads);
     torch::manual_seed(config.seed);
-    for (const Stage& stage : StagesOf(config))
-    {
-        StreamingTrainer trainer(start.config, stage.config, data, adapted.normaliser);
-        trainer.StartFrom(adapted, !stage.encoderLearns);
-        TrainingReport report;
-        trainer.Run(adapted, observer, report);
-    }
+    StreamingTrainer trainer(start.config, config, data, adapted.normaliser);
+    trainer.StartFrom(adapted, config.freezeEncoder);
+    TrainingReport report;
+    trainer.Run(adapted, observer, report);
     return adapted;
 }
 

@@ -72,9 +72,9 @@ class Trainer : public TrainingCourse
     /**
      * Goes on from a model.
      * @param start the model
-     * @param encoderLearns too
+     * @param counts how much of each class it is shown
      */
-    void StartFrom(const StoredModel& start, bool encoderLearns);
+    void StartFrom(const StoredModel& start, const std::array<double, CLASS_COUNT>& counts);
 
     std::size_t ValidationCount() const
     {
@@ -182,7 +182,7 @@ Trainer::Trainer(const ModelConfig& model,
 }
 
 void
-Trainer::StartFrom(const StoredModel& start, bool encoderLearns)
+Trainer::StartFrom(const StoredModel& start, const std::array<double, CLASS_COUNT>& counts)
 {
     if (!m_config.fromScratch)
     {
@@ -193,11 +193,11 @@ Trainer::StartFrom(const StoredModel& start, bool encoderLearns)
         const std::string& name = parameter.key();
         if (name.starts_with("encoder") || name.starts_with("to_latent"))
         {
-            parameter.value().set_requires_grad(encoderLearns);
+            parameter.value().set_requires_grad(!m_config.freezeEncoder);
         }
     }
     m_classWeights =
-        torch::tensor(at::ArrayRef<float>(WeightsToGoOn(start.calibration, m_counts))).to(m_device);
+        torch::tensor(at::ArrayRef<float>(WeightsToGoOn(start.calibration, counts))).to(m_device);
 }
 
 Trainer::Batch
@@ -302,21 +302,6 @@ Trainer::Validate(EpochReport& report)
     report.validationMacroF1 = confusion.MacroF1();
 }
 
-/**
- * @return the means of another deployment. No scale shrinks: a feature that never moves in a short
- *         recording would otherwise make every later move look huge.
- */
-Normaliser
-Centred(const Normaliser& before, const Normaliser& there)
-{
-    std::vector<float> scale = before.Scale();
-    for (std::size_t i = 0; i < scale.size(); ++i)
-    {
-        scale[i] = std::max(scale[i], there.Scale()[i]);
-    }
-    return {there.Mean(), std::move(scale)};
-}
-
 } // namespace
 
 StoredModel
@@ -347,22 +332,14 @@ ContinueAutoencoder(const StoredModel& start,
                     TrainingObserver& observer)
 {
     StoredModel adapted = start;
-    // The larger profiles measure each path against its own past, so new means would only mislead.
-    if (start.config.profile == Profile::CORE && !config.weightsOnly)
+    if (config.fromScratch && start.config.profile == Profile::CORE)
     {
-        adapted.normaliser =
-            Centred(start.normaliser, Normaliser::Fit(*data.dataset, data.training));
+        adapted.normaliser = Normaliser::Fit(*data.dataset, data.training);
     }
-    for (Stage& stage : StagesOf(config))
-    {
-        // Few steps would hardly meet a rare class. But a draw by labels biases the oracle's
-        // chances.
-        stage.config.balanced = !data.dataset->HasOracle();
-        Trainer trainer(start.config, stage.config, data, adapted.normaliser);
-        trainer.StartFrom(adapted, stage.encoderLearns);
-        TrainingReport report;
-        trainer.Run(adapted, observer, report);
-    }
+    Trainer trainer(start.config, config, data, adapted.normaliser);
+    trainer.StartFrom(adapted, CountClasses(data));
+    TrainingReport report;
+    trainer.Run(adapted, observer, report);
     return adapted;
 }
 

@@ -32,11 +32,10 @@ TrainFunction TrainAutoencoder;
 TrainFunction TrainStreaming;
 
 /**
- * Has a model of the type STREAMING learn on, from labels of another deployment, in the stages
- * of StagesOf().
+ * Has a model of the type STREAMING learn on, from labels of another deployment.
  * @param start the model; its offsets stay
- * @param config how to train; each stage has all its epochs
- * @param data whose training windows are learnt from; validation windows only choose the epoch
+ * @param config how to train
+ * @param data whose training windows are learnt from
  * @param observer told of the progress
  */
 StoredModel ContinueStreaming(const StoredModel& start,
@@ -44,11 +43,7 @@ StoredModel ContinueStreaming(const StoredModel& start,
                               const TrainingData& data,
                               TrainingObserver& observer);
 
-/**
- * As ContinueStreaming(), for the type LSTM_AUTOENCODER. Its inputs are first centred on the
- * healthy windows of the deployment. With a classification weight of 0 it learns by its
- * reconstruction alone, which needs no labels.
- */
+/** As ContinueStreaming(), for the type LSTM_AUTOENCODER. */
 StoredModel ContinueAutoencoder(const StoredModel& start,
                                 const TrainingConfig& config,
                                 const TrainingData& data,

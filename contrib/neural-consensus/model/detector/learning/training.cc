@@ -126,7 +126,12 @@ TruthOf(const LabelledWindow& window)
     constexpr auto PRE_FAILURE = static_cast<std::size_t>(FailureClass::PRE_FAILURE);
     const auto label = static_cast<std::size_t>(window.label);
     std::array<float, CLASS_COUNT> truth{};
-    if ((label == SLOW || label == PRE_FAILURE) && window.crashChance != LabelledWindow::UNKNOWN)
+    if (window.taught != nullptr)
+    {
+        truth = window.taught->probability;
+    }
+    else if ((label == SLOW || label == PRE_FAILURE) &&
+             window.crashChance != LabelledWindow::UNKNOWN)
     {
         truth[PRE_FAILURE] = window.crashChance;
         truth[SLOW] = 1 - window.crashChance;

@@ -41,9 +41,8 @@ struct TrainingConfig
     double leastScale{0.01}; //!< of Normaliser::Fit(), 0..10
     bool cosine{false};      //!< whether an LSTM lowers its learning rate as a streaming model does
     bool freezeEncoder{false}; //!< whether an adaptation leaves the recurrent layers alone
-    bool allLayers{false};     //!< whether it trains all layers from its first epoch
     bool fromScratch{false};   //!< whether it begins with random weights, as a baseline
-    bool weightsOnly{false};   //!< whether it skips validation, and an adaptation the calibration
+    bool weightsOnly{false};   //!< whether it skips validation, and keeps the last epoch
 
     /** @throws std::invalid_argument naming the first value out of its range, and the range */
     void Validate() const;

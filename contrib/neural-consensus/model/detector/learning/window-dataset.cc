@@ -126,6 +126,50 @@ WindowDataset::AddRun(const std::string& folder)
 void
 WindowDataset::AddRun(const CorpusRun& run)
 {
+    Add(run, m_options.labelled, m_options.observers);
+}
+
+void
+WindowDataset::AddRehearsal(const CorpusRun& run, bool hasLabels)
+{
+    Add(run, hasLabels, 1);
+    m_runs.back().isRehearsed = true;
+}
+
+std::vector<uint32_t>
+WindowDataset::Teach(std::vector<Scores> scores, double weight)
+{
+    m_taught = std::make_shared<const std::vector<Scores>>(std::move(scores));
+    std::vector<uint32_t> changed;
+    double sum = 0;
+    for (uint32_t index = 0; index < m_windows.size(); ++index)
+    {
+        LabelledWindow& window = m_windows[index];
+        const Scores& said = m_taught->at(index);
+        const auto likeliest = static_cast<FailureClass>(
+            std::ranges::max_element(said.probability) - said.probability.begin());
+        const bool isFalse = m_runs[window.run].hasLabels && window.IsHealthy() &&
+                             !window.naturalSilence && likeliest != FailureClass::HEALTHY;
+        if (m_runs[window.run].isRehearsed && !window.pastCap && !isFalse)
+        {
+            window.taught = &said;
+            window.steady = window.steady && likeliest == window.label;
+            window.label = likeliest;
+            window.cause = HasCause(likeliest) ? said.cause : FailureCause::NONE;
+            sum += window.weight;
+            changed.push_back(index);
+        }
+    }
+    for (const uint32_t index : changed)
+    {
+        m_windows[index].weight *= static_cast<float>(weight / sum);
+    }
+    return changed;
+}
+
+void
+WindowDataset::Add(const CorpusRun& run, bool hasLabels, std::size_t observers)
+{
     const std::string name = "run " + run.name;
     const std::size_t width = FeatureNames(run.profile).size();
     if (run.profile < m_options.profile)
@@ -134,7 +178,7 @@ WindowDataset::AddRun(const CorpusRun& run)
                                  ProfileNames()[static_cast<std::size_t>(m_options.profile)]);
     }
     DropFeatures(name, run.missing);
-    std::vector<uint32_t> order = ChooseRows(run, m_options.observers);
+    std::vector<uint32_t> order = ChooseRows(run, observers);
     if (m_rowCount + order.size() > m_options.maxRows)
     {
         throw std::runtime_error(name + ": expected at most " + std::to_string(m_options.maxRows) +
@@ -159,7 +203,8 @@ WindowDataset::AddRun(const CorpusRun& run)
             added.features.push_back(row[column]);
         }
     }
-    if (m_options.labelled)
+    added.hasLabels = hasLabels;
+    if (hasLabels)
     {
         AddWindows(run, order);
     }
@@ -169,7 +214,7 @@ WindowDataset::AddRun(const CorpusRun& run)
     }
     m_runs.push_back(std::move(added));
     m_rowCount += order.size();
-    m_oracles += run.hasOracle && m_options.labelled ? 1 : 0;
+    m_oracles += run.hasOracle && hasLabels ? 1 : 0;
 }
 
 /** Does without features that a run has not, unless they were asked for by name. */

@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <limits>
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -61,6 +62,8 @@ struct LabelledWindow
     float emphasis{1}; //!< further factor of its loss in training, but not of any score
     float age{0};      //!< seconds for which the label has stood
     float secondsToCrash{std::numeric_limits<float>::quiet_NaN()}; //!< NaN where there is none
+    const Scores* taught{
+        nullptr}; //!< in a rehearsal: what the original says, in place of the truth
 
     static constexpr float UNKNOWN = -1; //!< of a chance, in a run without oracle
 
@@ -118,6 +121,18 @@ class WindowDataset
      */
     void AddRun(const CorpusRun& run);
 
+    /** As AddRun(), for a run to rehearse. It takes only one observer of each peer. */
+    void AddRehearsal(const CorpusRun& run, bool hasLabels);
+
+    /**
+     * Puts what a model says in the place of the truth, in the runs to rehearse. Where their labels
+     * show that it reports a healthy peer, there is nothing to keep.
+     * @param scores of the model, for each window
+     * @param weight of all these windows together
+     * @return the windows that it has changed
+     */
+    std::vector<uint32_t> Teach(std::vector<Scores> scores, double weight);
+
     std::size_t WindowLength() const;
 
     /** @return time between the rows of a pair */
@@ -171,8 +186,11 @@ class WindowDataset
         std::string family;
         std::string split;
         std::vector<float> features; //!< by observer, target and time
+        bool hasLabels{true};
+        bool isRehearsed{false};
     };
 
+    void Add(const CorpusRun& run, bool hasLabels, std::size_t observers);
     void DropFeatures(const std::string& whose, const std::vector<std::string>& missing);
     void AddWindows(const CorpusRun& run, const std::vector<uint32_t>& order);
 
@@ -185,6 +203,7 @@ class WindowDataset
     std::vector<LabelledWindow> m_windows;
     std::vector<LabelledWindow> m_earlyRows;
     std::vector<RowPiece> m_pieces;
+    std::shared_ptr<const std::vector<Scores>> m_taught; //!< to which windows point
 };
 
 } // namespace ns3::neural

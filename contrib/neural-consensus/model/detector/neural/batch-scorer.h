@@ -31,6 +31,7 @@ struct FeatureBatch
 /**
  * Base class of a model of one's own, for NeuralFailureDetectorHelper::Install(). It gets one batch
  * a tick, and its scores decide on suspicions and classes (examples/a-model-in-libtorch.cc).
+ * Further batches explain its incidents.
  */
 class BatchScorer : public WindowScorer
 {

@@ -169,6 +169,18 @@ ClusterNetwork::Step(const std::vector<Row>& rows)
     return odds;
 }
 
+const ClusterNetwork::States&
+ClusterNetwork::GetStates() const
+{
+    return m_states;
+}
+
+void
+ClusterNetwork::SetStates(States states)
+{
+    m_states = std::move(states);
+}
+
 Normaliser
 NormaliserOfCluster(const std::vector<StoredTensor>& tensors)
 {

@@ -24,6 +24,9 @@ class ClusterNetwork
   public:
     using ServerOdds = std::array<float, SERVER_OUTPUTS>;
 
+    /** What it remembers, by server. */
+    using States = std::map<uint32_t, Values>;
+
     /** The latest features of a pair, in the profile VITALS. */
     struct Row
     {
@@ -46,6 +49,9 @@ class ClusterNetwork
     /** Takes the rows of the observers that run, every CLUSTER_STEP. */
     Odds Step(const std::vector<Row>& rows);
 
+    const States& GetStates() const;
+    void SetStates(States states);
+
   private:
     std::size_t m_hidden;
     Normaliser m_normaliser;
@@ -59,7 +65,7 @@ class ClusterNetwork
     Dense m_linkRows;
     Dense m_linkEnds;
     Dense m_linkOutput;
-    std::map<uint32_t, Values> m_states; //!< by server
+    States m_states;
 };
 
 /** @throws std::invalid_argument as the constructor of a ClusterNetwork */

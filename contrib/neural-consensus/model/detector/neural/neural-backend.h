@@ -77,7 +77,7 @@ class Backend
      * @param stored a model of either type
      * @param known what is known of the runs
      * @param training how to learn
-     * @param data its validation windows choose the epoch, and calibrate the model
+     * @param data its validation windows are those of the deployment, without any rehearsal
      * @param out takes the bytes of the file, once, at the end; binary
      * @param observer told of the progress of learning
      * @throws std::runtime_error or std::invalid_argument in one line
@@ -97,7 +97,7 @@ class Backend
 };
 
 /** Changes whenever Backend or what it passes changes; both libraries must agree. */
-constexpr uint32_t BACKEND_ABI = 15;
+constexpr uint32_t BACKEND_ABI = 16;
 
 /** What the library neural-consensus-torch exports, with C linkage. */
 using BackendAbiFunction = uint32_t (*)();

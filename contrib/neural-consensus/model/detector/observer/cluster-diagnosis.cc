@@ -13,10 +13,10 @@
 #include "ns3/consensus-server.h"
 #include "ns3/log.h"
 #include "ns3/node.h"
+#include "ns3/pointer.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
-#include <cmath>
 #include <stdexcept>
 
 namespace ns3
@@ -37,17 +37,22 @@ SlownessOf(const NeuralVerdict& verdict)
     {
         return std::nullopt;
     }
-    const auto chanceOf = [&verdict](neural::FailureClass failureClass) {
-        return verdict.scores.probability.at(static_cast<std::size_t>(failureClass));
-    };
-    const float chance =
-        chanceOf(neural::FailureClass::SLOW) + chanceOf(neural::FailureClass::PRE_FAILURE);
-    const float odds = std::log(chance / std::max(1 - chance, 0.0F));
+    const float odds = neural::OddsIn(verdict.scores, neural::FailureClass::SLOW);
     // A report has added up the evidence of many ticks, each of which may be weak.
     constexpr float ODDS_OF_REPORT = 4;
     const float least =
         neural::HasCause(verdict.failureClass) ? ODDS_OF_REPORT : -neural::CERTAIN_ODDS;
-    return {{std::clamp(odds, least, neural::CERTAIN_ODDS), verdict.scores.cause}};
+    return {{std::max(odds, least), verdict.scores.cause}};
+}
+
+neural::PairModel
+ModelOf(const NeuralFailureDetector& detector)
+{
+    PointerValue attribute;
+    detector.GetAttribute("Service", attribute);
+    const auto service = attribute.Get<NeuralInferenceService>();
+    return {service->GetScorer().Config(),
+            std::bind_front(&NeuralInferenceService::ScoreApart, PeekPointer(service))};
 }
 
 } // namespace
@@ -69,7 +74,11 @@ ClusterDiagnosis::GetTypeId()
             .AddTraceSource("Incident",
                             "An incident was opened, changed or closed",
                             MakeTraceSourceAccessor(&ClusterDiagnosis::m_incidentTrace),
-                            "ns3::ClusterDiagnosis::IncidentCallback");
+                            "ns3::ClusterDiagnosis::IncidentCallback")
+            .AddTraceSource("Score",
+                            "A server or a link may be slow, or a server may lie",
+                            MakeTraceSourceAccessor(&ClusterDiagnosis::m_scoreTrace),
+                            "ns3::ClusterDiagnosis::ScoreCallback");
     return tid;
 }
 
@@ -99,6 +108,15 @@ ClusterDiagnosis::Relay(const IncidentEvent& event) const
     if (!IsSetUp())
     {
         m_incidentTrace(event);
+    }
+}
+
+void
+ClusterDiagnosis::Relay(const ScoreEvent& event) const
+{
+    if (!IsSetUp())
+    {
+        m_scoreTrace(event);
     }
 }
 
@@ -197,33 +215,38 @@ ClusterDiagnosis::ListenToVerdicts(NeuralFailureDetector& detector, neural::Inci
 {
     neural::Reports& reports = merge.GetReports();
     const auto network = detector.GetClusterNetwork();
-    neural::LearnedOdds* learned =
-        network ? &merge.UseNetwork(*network, ToNanos(detector.GetObserver()->GetTickInterval()))
-                : nullptr;
-    const auto take = [&detector, &reports, learned](const NeuralVerdict& verdict) {
+    const neural::Nanos tick = ToNanos(detector.GetObserver()->GetTickInterval());
+    neural::LearnedOdds* learned = network ? &merge.UseNetwork(*network, tick) : nullptr;
+    neural::IncidentExplainer& explainer = merge.GetExplainer();
+    explainer.SetModel(ModelOf(detector), tick);
+    const auto take = [&detector, &reports, &explainer, learned](const NeuralVerdict& verdict) {
         using neural::FailureClass;
         const neural::Nanos time = ToNanos(verdict.time);
         const neural::Path path{verdict.target, verdict.observer};
+        const NeuralObserver& observer = *detector.GetObserver();
+        const std::vector<float>& row = observer.GetRow(verdict.target);
         reports.Take(time, path, {verdict.failureClass, verdict.cause}, SlownessOf(verdict));
+        explainer.TakeRow(time,
+                          path,
+                          row,
+                          neural::ReadingsOf(row,
+                                             observer.GetVitals(verdict.target),
+                                             ToNanos(observer.GetHeartbeatInterval())));
         if (learned)
         {
-            const NeuralObserver& observer = *detector.GetObserver();
-            learned->TakeRow(time,
-                             path,
-                             observer.GetRow(verdict.target),
-                             observer.HasDiskAlarm(verdict.target));
+            learned->TakeRow(time, path, row, observer.HasDiskAlarm(verdict.target));
         }
         const bool isHeard = verdict.failureClass != FailureClass::CRASHED &&
                              verdict.failureClass != FailureClass::PARTITIONED;
         if (neural::ResourceTrends& trends = reports.TrendsOf(verdict.target);
-            isHeard && trends.IsDue(time) &&
-            detector.GetObserver()->GetProfile() == neural::Profile::VITALS)
+            isHeard && trends.IsDue(time) && observer.GetProfile() == neural::Profile::VITALS)
         {
-            trends.Take(time, detector.GetObserver()->GetRow(verdict.target));
+            trends.Take(time, row);
         }
         if (verdict.isProvenLiar)
         {
             reports.TakeProof(time, verdict.target);
+            explainer.TakeProof(path, observer.GetBrokenRule(verdict.target));
         }
     };
     detector.TraceConnectWithoutContext("Verdict", Callback<void, const NeuralVerdict&>(take));
@@ -299,6 +322,10 @@ ClusterDiagnosis::Step()
         {
             events.push_back({now, label, change, incident});
         }
+        if (!m_scoreTrace.IsEmpty() && ToNanos(now) % neural::CLUSTER_STEP == neural::Nanos())
+        {
+            TellScores(label, *merge);
+        }
     }
     for (const IncidentEvent& event : events)
     {
@@ -307,6 +334,44 @@ ClusterDiagnosis::Step()
                                << neural::IncidentChangeName(event.change) << ": "
                                << neural::Describe(event.incident));
         m_incidentTrace(event);
+    }
+}
+
+void
+ClusterDiagnosis::TellScores(const std::string& detector, const neural::IncidentMerge& merge) const
+{
+    using neural::FailureCause;
+    const double threshold = neural::ScoreOf(merge.GetThreshold().Opening());
+    const bool tellsAll = ToNanos(Simulator::Now()) % std::chrono::seconds(10) == neural::Nanos();
+    const auto tell = [&](neural::Link place, bool isOfLie, FailureCause cause, float odds) {
+        constexpr float LEAST_ODDS = -3.9F;
+        if (tellsAll || odds >= LEAST_ODDS)
+        {
+            m_scoreTrace({Simulator::Now(),
+                          detector,
+                          place.first,
+                          place.second,
+                          isOfLie,
+                          cause,
+                          neural::ScoreOf(odds),
+                          threshold});
+        }
+    };
+    const neural::ClusterOdds& all = merge.GetOdds();
+    for (const auto& [id, server] : all.servers)
+    {
+        for (const auto& [cause, odds] : server.slow)
+        {
+            tell({id, 0}, false, cause, odds);
+        }
+        if (all.judgesLies)
+        {
+            tell({id, 0}, true, FailureCause::NONE, server.lie);
+        }
+    }
+    for (const auto& [link, odds] : all.links)
+    {
+        tell(link, false, FailureCause::NONE, odds);
     }
 }
 

@@ -37,6 +37,19 @@ struct IncidentEvent
     neural::Incident incident;                                     //!< as it is known at this time
 };
 
+/** How near a server or a link is to an incident of slowness or of a lie. */
+struct ScoreEvent
+{
+    Time time;            //!< of the simulator
+    std::string detector; //!< as in IncidentEvent
+    uint32_t server{0};   //!< or the lower end of the link
+    uint32_t peer{0};     //!< the link's other end; 0 for a server
+    bool isOfLie{false};  //!< otherwise it is of slowness
+    neural::FailureCause cause{neural::FailureCause::NONE}; //!< of a server's slowness
+    double score{0};                                        //!< from 0 to 1
+    double threshold{0};                                    //!< above which an incident opens
+};
+
 /**
  * Merges the reports of all observers into incidents such as "3 crashed" or "2 slow: disk", while
  * the simulation runs. Each detector has incidents of its own, which are revised every 100 ms.
@@ -50,7 +63,7 @@ struct IncidentEvent
  * `/NodeList/0/$ns3::ClusterDiagnosis/Incident` finds it. Without that helper, a run that prints
  * incidents tells them there.
  *
- * Attributes: StartTime. Traces: Incident.
+ * Attributes: StartTime. Traces: Incident, Score.
  */
 class ClusterDiagnosis : public Object
 {
@@ -68,6 +81,8 @@ class ClusterDiagnosis : public Object
 
     /** Tells of an event of another diagnosis, unless this one has its own. */
     void Relay(const IncidentEvent& event) const;
+    /** @copydoc Relay(const IncidentEvent&) const */
+    void Relay(const ScoreEvent& event) const;
 
     /** @param monitors of the servers of one cluster */
     void Setup(const std::vector<Ptr<HeartbeatMonitor>>& monitors);
@@ -90,6 +105,9 @@ class ClusterDiagnosis : public Object
     /** @param event what has happened to an incident */
     typedef void (*IncidentCallback)(const IncidentEvent& event);
 
+    /** @param event a score of at least 0.02, which comes every 200 ms */
+    typedef void (*ScoreCallback)(const ScoreEvent& event);
+
   protected:
     void DoDispose() override;
 
@@ -99,6 +117,7 @@ class ClusterDiagnosis : public Object
     void OnSignOfLife(const neural::SignOfLife& sign);
     void ScheduleStep();
     void Step();
+    void TellScores(const std::string& detector, const neural::IncidentMerge& merge) const;
 
     Time m_startTime; //!< attribute StartTime
     std::vector<Ptr<HeartbeatMonitor>> m_monitors;
@@ -109,6 +128,7 @@ class ClusterDiagnosis : public Object
     Time m_lastSign;
     std::optional<EventId> m_nextStep;
     TracedCallback<const IncidentEvent&> m_incidentTrace; //!< Incident
+    TracedCallback<const ScoreEvent&> m_scoreTrace;       //!< Score
 };
 
 } // namespace ns3

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 
 namespace ns3
 {
@@ -88,6 +89,36 @@ NeuralInferenceService::Submit(NeuralInferenceClient& client,
     {
         m_deliver = Simulator::Schedule(m_delay, &NeuralInferenceService::Deliver, this);
     }
+}
+
+std::vector<neural::Scores>
+NeuralInferenceService::ScoreApart(const std::vector<neural::PeerPair>& pairs,
+                                   const std::vector<std::vector<float>>& ticks)
+{
+    m_scorer->SetPeerCount(m_owners.size() + pairs.size());
+    std::vector<uint32_t> peers;
+    for (const neural::PeerPair pair : pairs)
+    {
+        peers.push_back(m_owners.size() + peers.size());
+        m_scorer->Introduce(peers.back(), pair);
+    }
+    std::vector<float> seen;
+    for (const std::vector<float>& rows : ticks)
+    {
+        seen.clear();
+        for (const auto row : rows | std::views::chunk(std::ssize(rows) / std::ssize(pairs)))
+        {
+            for (const std::size_t column : m_columns)
+            {
+                seen.push_back(row[static_cast<std::ptrdiff_t>(column)]);
+            }
+        }
+        m_scorer->Take(peers, seen.data());
+    }
+    std::vector<neural::Scores> scores(peers.size());
+    m_scorer->Score(peers, neural::PeerScorer::Wanted::CLASSES, scores.data());
+    m_scorer->SetPeerCount(m_owners.size());
+    return scores;
 }
 
 void

@@ -18,6 +18,7 @@ namespace ns3
 namespace neural
 {
 class PeerScorer;
+struct PeerPair;
 } // namespace neural
 
 /** Whoever asks a NeuralInferenceService. */
@@ -82,6 +83,15 @@ class NeuralInferenceService : public Object
     void Submit(NeuralInferenceClient& client,
                 NeuralInferenceClient::Request request,
                 const std::vector<float>& row);
+
+    /**
+     * Scores rows at once, apart from the run: the model begins anew for them, and keeps nothing.
+     * @param pairs whom the rows show
+     * @param ticks each has a row for each pair, as for Submit(); at least the model's window
+     * @return the classes of each pair at the last tick
+     */
+    std::vector<neural::Scores> ScoreApart(const std::vector<neural::PeerPair>& pairs,
+                                           const std::vector<std::vector<float>>& ticks);
 
     /** Forgets what a client waits for and all that was seen of its peers. */
     void Forget(const NeuralInferenceClient& client);

@@ -185,11 +185,12 @@ NeuralObserver::OnVitals(uint32_t peer, const detection::VitalSigns& signs)
 }
 
 void
-NeuralObserver::OnProof(uint32_t peer)
+NeuralObserver::OnProof(uint32_t peer, const std::string& rule)
 {
-    const Target* target = Find(peer);
+    Target* target = Find(peer);
     if (m_panel && target)
     {
+        target->brokenRule = target->brokenRule.empty() ? rule : target->brokenRule;
         m_panel->OnProof(IndexOf(*target));
     }
 }
@@ -199,6 +200,21 @@ NeuralObserver::TellPeer(uint32_t to, detection::WitnessReports& reports) const
 {
     NS_ABORT_MSG_IF(!m_panel, "an observer of the profile core has nothing to tell");
     m_panel->Tell(to, m_clock->Monotonic(), GetStatus(), reports);
+}
+
+const detection::VitalSigns*
+NeuralObserver::GetVitals(uint32_t host) const
+{
+    const Target* target = Find(host);
+    return m_panel && target ? m_panel->VitalsOf(IndexOf(*target)) : nullptr;
+}
+
+const std::string&
+NeuralObserver::GetBrokenRule(uint32_t host) const
+{
+    const Target* target = Find(host);
+    NS_ABORT_MSG_IF(!target, "host " << m_observer << " does not watch host " << host);
+    return target->brokenRule;
 }
 
 bool

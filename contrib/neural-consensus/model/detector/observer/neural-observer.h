@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <string>
 #include <vector>
 
 namespace ns3
@@ -104,8 +105,8 @@ class NeuralObserver : public Object
     /** Takes what a peer, or this node itself, told of its resources. */
     void OnVitals(uint32_t peer, const detection::VitalSigns& signs);
 
-    /** This node's server holds a proof against a peer. */
-    void OnProof(uint32_t peer);
+    /** This node's server holds a proof that a peer has broken a rule, such as double-vote. */
+    void OnProof(uint32_t peer, const std::string& rule);
 
     /**
      * Only beyond the profile CORE.
@@ -137,6 +138,12 @@ class NeuralObserver : public Object
 
     /** @return all features of a watched peer at the last tick, those of GetProfile() */
     const std::vector<float>& GetRow(uint32_t target) const;
+
+    /** @return what a watched peer has last told of its resources; null if nothing */
+    const detection::VitalSigns* GetVitals(uint32_t target) const;
+
+    /** @return the first rule that a watched peer has provably broken; empty without a proof */
+    const std::string& GetBrokenRule(uint32_t target) const;
 
     /** @return whether a fixed rule calls a peer's disk slow; only in the profile VITALS */
     bool HasDiskAlarm(uint32_t target) const;
@@ -178,6 +185,7 @@ class NeuralObserver : public Object
         uint32_t host{0};                  //!< its id
         neural::FeatureExtractor features; //!< what is known of its messages
         std::vector<float> row;            //!< of the last tick
+        std::string brokenRule{};          //!< by the first proof against it
     };
 
     struct Knowledge;

@@ -65,6 +65,8 @@ class Details {
         `The failover took ${secondsInWords(failover)}, of which ${secondsInWords(detection)} passed until a server asked for votes.`,
       overlaps.length > 0 && `It overlaps ${overlaps.slice(0, 8).join(", ")}${overlaps.length > 8 ? " and more" : ""}.`,
     );
+    const isOwn = (incident) => incident.detector === detector && incident.faults.includes(fault.number);
+    d3.groups(run.incidents.filter(isOwn), ({ title }) => title).slice(0, 2).forEach(([, [first]]) => tellWhy(this.place, first));
     const notices = Object.entries(suspected).filter(([, { observers }]) => observers > 0).map(([name, notice]) => {
       return [name, `${notice.noticed} of ${notice.observers}`, secondsInWords(notice.first_s), secondsInWords(notice.median_s)];
     });
@@ -84,6 +86,7 @@ class Details {
       why,
       ...(incident.proven ? this.#proofsAgainst(run, incident) : []),
     );
+    tellWhy(this.place, incident);
   }
 
   /** A sentence for each offence that was first proven during a fault or an incident, or within 5 s of it. */

@@ -30,6 +30,19 @@ CountFaultsWithMark(const IncidentTable& table, std::string_view mark)
     return std::ranges::count(hasMark | std::views::values, true);
 }
 
+/** A row has the time at which its words were first known, and gets the reasons of that time. */
+void
+ExplainByFirstSpell(neural::Incident& row, const std::vector<neural::Incident>& spells)
+{
+    const auto first = std::ranges::find_if(spells, [&row](const neural::Incident& spell) {
+        return spell.number == row.number && spell.known == row.known;
+    });
+    if (first != spells.end())
+    {
+        row.TakeExplanationsOf(*first);
+    }
+}
+
 } // namespace
 
 std::map<std::size_t, std::string>
@@ -88,6 +101,10 @@ TableOf(const std::string& detector,
         claimed.push_back(spell.incident);
     }
     judge::Judgement judgement = judge::JudgeIncidents(claimed, truth);
+    for (judge::JudgedIncident& row : judgement.rows)
+    {
+        ExplainByFirstSpell(row.incident, claimed);
+    }
     IncidentTable table{detector, std::move(events), std::move(judgement.rows), {}};
     for (std::size_t i = 0; i < spells.size(); ++i)
     {

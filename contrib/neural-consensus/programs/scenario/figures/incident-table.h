@@ -31,6 +31,7 @@ struct IncidentTable
     std::vector<IncidentEvent> events;
     std::vector<judge::JudgedIncident> rows; //!< in their final words
     std::vector<JudgedSpell> spells;         //!< by their start
+    std::vector<ScoreEvent> scores{};        //!< if the run writes them
 };
 
 /** How a diagnosis has fared. Faults that cannot be missed are left out. */

@@ -79,6 +79,16 @@ RunDiagnosis::RunDiagnosis(const ScenarioOptions& options,
         };
         m_diagnosis->TraceConnectWithoutContext("Incident",
                                                 Callback<void, const IncidentEvent&>(keep));
+        const auto keepScore =
+            [this, shown, isKept = options.Writes("cluster-scores.csv")](const ScoreEvent& event) {
+                if (isKept)
+                {
+                    m_scores[event.detector].push_back(event);
+                }
+                shown->Relay(event);
+            };
+        m_diagnosis->TraceConnectWithoutContext("Score",
+                                                Callback<void, const ScoreEvent&>(keepScore));
     }
     for (const std::string& label : m_detectors)
     {
@@ -193,6 +203,10 @@ RunDiagnosis::Judge(const faults::FaultLabeller& labels,
                     events == m_events.end() ? std::vector<IncidentEvent>() : events->second,
                     truth,
                     run.end));
+        if (m_scores.contains(label))
+        {
+            tables.back().scores = m_scores.at(label);
+        }
     }
     if (m_hasOracle)
     {

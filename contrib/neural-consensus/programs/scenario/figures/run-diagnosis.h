@@ -52,6 +52,7 @@ class RunDiagnosis
     std::vector<std::string> m_detectors;
     Ptr<ClusterDiagnosis> m_diagnosis; //!< its own, so that a program's diagnosis stays as it is
     std::map<std::string, std::vector<IncidentEvent>> m_events; //!< by detector
+    std::map<std::string, std::vector<ScoreEvent>> m_scores;    //!< likewise
     neural::Removals m_removals;                                //!< for the truth
     std::deque<neural::SignOfLife> m_signs; //!< for the oracle, which reports after the run
 };

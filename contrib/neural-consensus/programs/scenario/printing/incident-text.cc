@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "incident-text.h"
 
+#include "explanation-text.h"
+#include "model/detector/diagnosis/incident-confidence.h"
 #include "model/environment/host/nanos.h"
 #include "programs/files/print-table.h"
 #include "programs/files/row-writer.h"
@@ -89,6 +91,64 @@ WriteJudged(std::ostream& out, const std::string& detector, const judge::JudgedI
         << ',' << (isTold ? std::to_string(incident.number) : "");
 }
 
+void
+WriteIncidents(std::ostream& out, const std::vector<IncidentTable>& tables)
+{
+    out << COLUMNS_OF_INCIDENTS << ",congested,confidence\n";
+    for (const IncidentTable& table : tables)
+    {
+        for (const judge::JudgedIncident& judged : table.rows)
+        {
+            WriteJudged(out, table.detector, judged);
+            out << ',' << judged.isCongested << ','
+                << (judged.IsMissed() ? "" : FormatFigure(judged.incident.confidence)) << '\n';
+        }
+    }
+}
+
+void
+WriteIncidentSpells(std::ostream& out, const std::vector<IncidentTable>& tables)
+{
+    out << COLUMNS_OF_INCIDENTS
+        << ",opened_s,closed_s,congested,false_s,confidence,kind,overlaps\n";
+    for (const IncidentTable& table : tables)
+    {
+        for (const JudgedSpell& spell : table.spells)
+        {
+            WriteJudged(out, table.detector, spell);
+            out << ',' << faults::FormatSeconds(spell.open.start) << ','
+                << faults::FormatSeconds(spell.open.end) << ',' << spell.isCongested << ','
+                << faults::FormatSeconds(spell.FalseTime()) << ','
+                << FormatFigure(spell.incident.confidence) << ',' << neural::KindOf(spell.incident)
+                << ',' << spell.incident.overlaps << '\n';
+        }
+    }
+}
+
+void
+WriteIncidentLog(std::ostream& out, const std::vector<IncidentTable>& tables)
+{
+    std::multimap<Time, const IncidentEvent*> events;
+    for (const IncidentTable& table : tables)
+    {
+        for (const IncidentEvent& event : table.events)
+        {
+            events.emplace(event.time, &event);
+        }
+    }
+    out << "time_s,detector,incident,change,diagnosis,time_left_s,class,target,cause,proven\n";
+    for (const auto& [time, event] : events)
+    {
+        const neural::Incident& incident = event->incident;
+        out << faults::FormatSeconds(ToNanos(time)) << ',' << FormatFileText(event->detector) << ','
+            << incident.number << ',' << neural::IncidentChangeName(event->change) << ','
+            << FormatFileText(neural::Describe(incident)) << ','
+            << (incident.timeLeft ? faults::FormatSeconds(*incident.timeLeft) : "") << ',';
+        WriteFact(out, incident);
+        out << '\n';
+    }
+}
+
 } // namespace
 
 std::string
@@ -160,59 +220,22 @@ PrintIncidents(std::ostream& out, const IncidentTable& table)
             << " s in all\n";
     }
     PrintTimesLeft(out, table);
+    PrintExplanations(out, table, MOST_ROWS);
 }
 
 void
-WriteIncidents(std::ostream& out, const std::vector<IncidentTable>& tables)
+WriteIncidentFiles(const std::string& folder, const std::vector<IncidentTable>& tables)
 {
-    out << COLUMNS_OF_INCIDENTS << ",congested\n";
-    for (const IncidentTable& table : tables)
+    for (const auto& [name, write] : {std::pair("/incidents.csv", &WriteIncidents),
+                                      {"/incident-spells.csv", &WriteIncidentSpells},
+                                      {"/incident-log.csv", &WriteIncidentLog},
+                                      {"/explanations.csv", &WriteExplanations},
+                                      {"/spell-explanations.csv", &WriteSpellExplanations},
+                                      {"/cluster-scores.csv", &WriteClusterScores}})
     {
-        for (const judge::JudgedIncident& judged : table.rows)
-        {
-            WriteJudged(out, table.detector, judged);
-            out << ',' << judged.isCongested << '\n';
-        }
-    }
-}
-
-void
-WriteIncidentSpells(std::ostream& out, const std::vector<IncidentTable>& tables)
-{
-    out << COLUMNS_OF_INCIDENTS << ",opened_s,closed_s,congested,false_s\n";
-    for (const IncidentTable& table : tables)
-    {
-        for (const JudgedSpell& spell : table.spells)
-        {
-            WriteJudged(out, table.detector, spell);
-            out << ',' << faults::FormatSeconds(spell.open.start) << ','
-                << faults::FormatSeconds(spell.open.end) << ',' << spell.isCongested << ','
-                << faults::FormatSeconds(spell.FalseTime()) << '\n';
-        }
-    }
-}
-
-void
-WriteIncidentLog(std::ostream& out, const std::vector<IncidentTable>& tables)
-{
-    std::multimap<Time, const IncidentEvent*> events;
-    for (const IncidentTable& table : tables)
-    {
-        for (const IncidentEvent& event : table.events)
-        {
-            events.emplace(event.time, &event);
-        }
-    }
-    out << "time_s,detector,incident,change,diagnosis,time_left_s,class,target,cause,proven\n";
-    for (const auto& [time, event] : events)
-    {
-        const neural::Incident& incident = event->incident;
-        out << faults::FormatSeconds(ToNanos(time)) << ',' << FormatFileText(event->detector) << ','
-            << incident.number << ',' << neural::IncidentChangeName(event->change) << ','
-            << FormatFileText(neural::Describe(incident)) << ','
-            << (incident.timeLeft ? faults::FormatSeconds(*incident.timeLeft) : "") << ',';
-        WriteFact(out, incident);
-        out << '\n';
+        AtomicFile file(folder + name);
+        write(file.Stream(), tables);
+        file.Commit();
     }
 }
 

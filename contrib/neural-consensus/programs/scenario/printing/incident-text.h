@@ -15,17 +15,11 @@ std::string TellOutcomes(const DiagnosisCounts& counts);
 /** @return such as "2 faults were too faint", of those without a right incident; or nothing */
 std::string TellUnidentifiable(const DiagnosisCounts& counts);
 
-/** Prints the first rows, and counts the outcomes if there are more. */
+/** Prints the first rows with their explanations, and counts the outcomes if there are more. */
 void PrintIncidents(std::ostream& out, const IncidentTable& table);
 
-/** Writes incidents.csv. */
-void WriteIncidents(std::ostream& out, const std::vector<IncidentTable>& tables);
-
-/** Writes incident-spells.csv. */
-void WriteIncidentSpells(std::ostream& out, const std::vector<IncidentTable>& tables);
-
-/** Writes incident-log.csv. */
-void WriteIncidentLog(std::ostream& out, const std::vector<IncidentTable>& tables);
+/** Writes incidents.csv, its spells and its log, and the files that explain them. */
+void WriteIncidentFiles(const std::string& folder, const std::vector<IncidentTable>& tables);
 
 } // namespace ns3
 
