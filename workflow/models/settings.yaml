@@ -36,8 +36,8 @@ models:
 
   # A frozen model comes from that earlier version of the corpora. The target older_models trains it on today's.
   shipped:
-    vitals: {sha256: 9e6dd70d8b50366a0a18c9762354c095ea2bcc19726d7f16d237bfccaf479b95}
-    lstm-vitals: {sha256: cd6dbb351fc7a58d9cb5d55b5b4b7af174fc6835ced54bec976d5d8bf8ab2a88}
+    vitals: {sha256: e77867673789ff4304620078a60aea5f4bd467b56d78a6f693941ff46ed11cb4}
+    lstm-vitals: {sha256: dab4a13641e3a608eeab2d5471941e9e19db5d2f7144aa191da4cf3b37e586bc}
     core: {sha256: 07dd0990e205748e4ff5c4edc8e97a301bf1a3255102ef44b848b37850175947, frozen: 5}
     witness: {sha256: 81778d7c9fcd43810521f7c30193922a882f28e90351beb35ed240dd7685c963, frozen: 5}
     lstm: {sha256: 5b775cb8caa861ff62434d21cbd256e5f8faff298177b1a819a086ef8221b08d, frozen: 7}

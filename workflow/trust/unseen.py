@@ -40,14 +40,18 @@ def trained_without(kind: str, settings: Settings, runner: Runner, forecast: str
             f"--forecast={forecast}", *(f"--data={place}" for place in places), f"--out={runner.folder / kind}.ncm"]
 
 
-def notices_in(place: Path, threshold: float) -> Iterator[tuple[bool, ...]]:
-    """For each fault: whether the score and an incident notice it, and the same for the calm before it."""
+def notices_in(place: Path, threshold: float, calm_s: float) -> Iterator[tuple[bool, ...]]:
+    """For each fault, and then for the calm before it: whether the score exceeds the model's threshold, whether
+    it doubles against the run's first seconds, and whether an incident opens."""
     verdicts, spells = pd.read_csv(place / "verdicts.csv"), pd.read_csv(place / "incident-spells.csv", dtype=str)
-    is_anomalous = verdicts.groupby(["target", "time_s"]).anomaly.median() > threshold
+    scores = verdicts.groupby(["target", "time_s"]).anomaly.median()
 
-    def notices(server: str, start_s: float, end_s: float) -> tuple[bool, bool]:
-        is_own = spells.target.str.contains(rf"\b{server}\b") & spells.opened_s.astype(float).between(start_s, end_s)
-        return is_anomalous[int(server)].loc[start_s:end_s].sum() >= LASTING_TICKS, is_own.any()
+    def notices(server: str, start_s: float, end_s: float) -> list[bool]:
+        own = scores[int(server)]
+        usual = own.loc[:own.index[0] + calm_s].median()
+        is_new = spells.opened_s.astype(float).between(start_s, end_s)
+        return [*((own.loc[start_s:end_s] > limit).sum() >= LASTING_TICKS for limit in (threshold, 2 * usual)),
+                (is_new & spells.target.str.contains(rf"\b{server}\b")).any()]
 
     for fault in pd.read_csv(place / "faults.csv", dtype={"target": str}).itertuples():
         yield (*notices(fault.target, fault.start_s, fault.end_s),
@@ -56,7 +60,7 @@ def notices_in(place: Path, threshold: float) -> Iterator[tuple[bool, ...]]:
 
 def row_of(kind: str, settings: Settings, runner: Runner) -> list[str]:
     model, length_s = runner.folder / f"{kind}.ncm", settings["fault_s"]
-    faults = [f"--fault={kind}@{(TURNS * turn + 1) * length_s}s+{length_s}s:node={turn % 3 + 1}"
+    faults = [f"--fault={kind}@{(TURNS * turn + 2) * length_s}s+{length_s}s:node={turn % 3 + 1}"
               for turn in range(settings["faults"])]
     trials = (Trial("", case_of(topology, f"--topology={topology}", settings["cluster"]), settings["first_seed"])
               for topology in settings["topologies"])
@@ -64,8 +68,9 @@ def row_of(kind: str, settings: Settings, runner: Runner) -> list[str]:
                        [*faults, f"--detector=lstm:model={model}", f"--duration={TURNS * len(faults) * length_s}s"],
                        ("verdicts.csv", "incident-spells.csv", "faults.csv"))
     threshold = header_of(model.read_bytes())["anomaly_threshold"]
-    notices = pd.DataFrame(each for place in places for each in notices_in(place, threshold))
-    return [f"`{kind}`", str(len(notices)), *map(str, notices.sum())]
+    notices = pd.DataFrame(each for place in places for each in notices_in(place, threshold, length_s))
+    of_faults, of_calm = notices.sum().to_numpy().reshape(2, -1)
+    return [f"`{kind}`", str(len(notices)), *(f"{a} ({b})" for a, b in zip(of_faults, of_calm))]
 
 
 def main(snakemake: Any) -> None:
@@ -75,8 +80,7 @@ def main(snakemake: Any) -> None:
     with ThreadPoolExecutor(snakemake.threads) as pool:
         list(pool.map(lambda command: subprocess.run(command, check=True), commands))
     rows = [row_of(kind, settings, runner) for kind in settings["kinds"]]
-    heads = ["kind left out", "faults", "noticed by the score", "by an incident", "calm stretches: by the score",
-             "by an incident"]
+    heads = ["kind left out", "faults", "score over the threshold", "score doubled", "any incident"]
     presets.write_page(folder, {"unseen": [heads, *rows]})
     shutil.rmtree(folder / "runs")  # their features are large
 

@@ -174,8 +174,9 @@ class Result:
         too_few = None
         for minutes in self.experiment.minutes:
             gain = self.at(source, target, minutes, SCRATCH_GAIN)
-            if gain.high < 0 or self.is_noisier(source, target, minutes):
-                too_few = minutes
-            elif gain.low > -MATCHING_LOSS[self.is_of_classifier]:
+            is_noisier = self.is_noisier(source, target, minutes)
+            if gain.low > -MATCHING_LOSS[self.is_of_classifier] and not is_noisier:
                 return Need(too_few, minutes)
+            if gain.high < 0 or is_noisier:
+                too_few = minutes
         return Need(too_few, None)

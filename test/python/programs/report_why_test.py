@@ -33,7 +33,7 @@ class Why(Browsing):
     def test_a_missed_fault_has_the_measurements_of_its_cause_and_its_score(self):
         said = self.choose(2)
         self.assertRegex(said, r"write time [\d.]+ ms, usually [\d.]+ ms")
-        self.assertRegex(said, r"score (stayed below 0\.02|reached 0\.[0-7]).* too faint")
+        self.assertRegex(said, r"score (stayed below 0\.02|reached 0\.[0-7]).* did not react enough")
         self.assertNotIn("round trip", said)
 
     def test_a_crash_says_who_has_not_heard_the_server(self):

@@ -101,7 +101,26 @@ FolderOfRehearsal(const fs::path& simulator)
            std::format("{:016x}", std::hash<std::string>()(build));
 }
 
-/** The run gets no variables, since NS_ATTRIBUTE_DEFAULT and the like would change it. */
+/** Removes the runs of other builds once they have not been used for a week. */
+void
+NoteUseAndTidy(const fs::path& folder)
+{
+    const auto now = fs::file_time_type::clock::now();
+    fs::last_write_time(folder, now);
+    std::error_code error; // another program may be tidying, too
+    for (const fs::path& other : fs::directory_iterator(folder.parent_path()))
+    {
+        if (fs::is_directory(other) &&
+            fs::last_write_time(other, error) < now - std::chrono::weeks(1))
+        {
+            fs::remove_all(other, error);
+            fs::remove(other.string() + ".lock", error);
+        }
+    }
+}
+
+/** The run gets only the variables of the linker, since NS_ATTRIBUTE_DEFAULT and the like would
+ * change it. */
 void
 StartRehearsal(std::vector<std::string> words)
 {
@@ -150,6 +169,7 @@ RehearsalRuns(const std::function<void(uint64_t done, uint64_t all)>& progress)
     }
     boost::interprocess::file_lock lock(lockFile.c_str());
     const std::scoped_lock guard(lock);
+    NoteUseAndTidy(folder);
 
     const auto placeOf = [&folder](int run) { return folder / std::to_string(run); };
     const auto isMissing = [&](int run) { return !fs::exists(placeOf(run) / "summary.json"); };

@@ -428,7 +428,8 @@ ReadRunData(const std::string& folder, const std::string& name, bool quiet)
     run["incidents"] = exists("incident-spells.csv")
                            ? WithMisses(ReadIncidents(path("incident-spells.csv")), incidents)
                            : incidents;
-    if (exists("spell-explanations.csv"))
+    if (exists("spell-explanations.csv") && exists("measurements.csv") &&
+        exists("cluster-scores.csv"))
     {
         AddExplanations(folder, run["servers"], run["incidents"]);
     }

@@ -58,6 +58,15 @@ ShownSpanOf(const Json& incident)
             std::min(incident["end"].get<int64_t>(), last) + SHOWN_AFTER};
 }
 
+/** What is usual before a missed fault comes from a longer time than its picture shows. */
+MicroSpan
+ReadSpanOf(const Json& incident)
+{
+    constexpr int64_t USUAL_BEFORE = 120 * MICROS;
+    const auto [from, to] = ShownSpanOf(incident);
+    return {incident["outcome"] == "missed" ? from - USUAL_BEFORE : from, to};
+}
+
 double
 Rounded(double value)
 {
@@ -101,12 +110,12 @@ class Charts
         const auto place = static_cast<std::size_t>(found - all.begin());
         chart["unit"] = explanation.unit;
         chart["usual"] = {explanation.usualLow, explanation.usualHigh};
-        chart["own"] = ListOf(OwnSeries(place, explanation), m_incident);
+        chart["own"] = ListOf(OwnSeries(place, explanation, m_span), m_incident);
         chart["others"] = Json::object();
         for (uint32_t other = 1; other <= m_servers && chart["others"].size() < MOST_OTHERS;
              ++other)
         {
-            const Series series = SeriesOf(place, explanation, [&](WatchedPair pair) {
+            const Series series = SeriesOf(place, explanation, m_span, [&](WatchedPair pair) {
                 return pair.second == other && other != explanation.server &&
                        pair.first != explanation.server && !IsOnLinks(pair);
             });
@@ -138,8 +147,8 @@ class Charts
             const neural::Measurement& measurement = neural::Measurements()[place];
             neural::Explanation each{measurement.name, measurement.unit};
             each.server = servers.size() == 1 ? *servers.begin() : 0;
-            FillFigures(OwnSeries(place, each), each);
-            FillFigures(OwnSeries(place, each), each); // round trips now have their level
+            FillFigures(place, each);
+            FillFigures(place, each); // round trips now have their level
             if (!std::isnan(each.value))
             {
                 byExcess.emplace(measurement.ExcessOf(each.value, each.usualHigh), each);
@@ -158,21 +167,24 @@ class Charts
 
     Series SeriesOf(std::size_t place,
                     const neural::Explanation& explanation,
+                    MicroSpan span,
                     const std::function<bool(WatchedPair)>& isChosen) const
     {
         const bool isShifted =
             static_cast<neural::Measured>(place) == neural::Measured::ROUND_TRIP &&
             !std::isnan(explanation.usual);
         return m_measured.MedianOf(place,
-                                   m_span,
+                                   span,
                                    isChosen,
                                    isShifted ? std::optional<float>(explanation.usual)
                                              : std::nullopt);
     }
 
-    Series OwnSeries(std::size_t place, const neural::Explanation& explanation) const
+    Series OwnSeries(std::size_t place,
+                     const neural::Explanation& explanation,
+                     MicroSpan span) const
     {
-        return SeriesOf(place, explanation, [&](WatchedPair pair) {
+        return SeriesOf(place, explanation, span, [&](WatchedPair pair) {
             const auto& observers = explanation.observers;
             return (observers.empty() || observers.contains(pair.first)) &&
                    (explanation.server == 0 ? IsOnLinks(pair) : pair.second == explanation.server);
@@ -180,17 +192,19 @@ class Charts
     }
 
     /** Takes the highest value of the fault, and the usual ones from the time before it. */
-    void FillFigures(const Series& series, neural::Explanation& explanation) const
+    void FillFigures(std::size_t place, neural::Explanation& explanation) const
     {
+        constexpr std::size_t FEWEST_BEFORE = 4;
         std::vector<float> before;
         std::vector<float> during;
-        for (const auto& [time, value] : series)
+        for (const auto& [time, value] : OwnSeries(place, explanation, ReadSpanOf(m_incident)))
         {
             if (time <= m_incident["end"].get<int64_t>() + MICROS)
             {
                 (time <= m_incident["start"].get<int64_t>() ? before : during).push_back(value);
             }
         }
+        before.resize(before.size() < FEWEST_BEFORE ? 0 : before.size());
         explanation.value = neural::QuantileOf(during, 1);
         explanation.usual = neural::QuantileOf(before, 0.5);
         explanation.usualLow = neural::QuantileOf(before, 0.1);
@@ -311,7 +325,7 @@ AddExplanations(const std::string& folder, uint32_t servers, Json& incidents)
     auto ofSpells = ReadSpellExplanations(folder + "/spell-explanations.csv");
     const ClusterScores scores = ReadClusterScores(folder + "/cluster-scores.csv");
     const MeasuredSeries measured(folder + "/measurements.csv",
-                                  incidents | std::views::transform(ShownSpanOf) |
+                                  incidents | std::views::transform(ReadSpanOf) |
                                       std::ranges::to<std::vector>());
     for (Json& incident : incidents)
     {
@@ -328,7 +342,7 @@ AddExplanations(const std::string& folder, uint32_t servers, Json& incidents)
         Json score = ScoreOfPlace(scores, incident);
         const bool isScored =
             neural::HasCause(failureClass) || failureClass == neural::FailureClass::BYZANTINE;
-        if (isScored && !score["threshold"].is_null() &&
+        if (isScored && !drawn.empty() && !score["threshold"].is_null() &&
             (isMissed || std::ranges::any_of(drawn, [](const Json& each) {
                  return !std::isnan(each["share"].get<double>());
              })))

@@ -109,9 +109,10 @@ Contacts::NoteHeartbeat(Contact& contact, Nanos time) const
 void
 Contacts::Hear(Contact& contact, Nanos time) const
 {
-    if (time - std::exchange(contact.lastHeard, time) >= m_shortestGap)
+    if (const Nanos gap = time - std::exchange(contact.lastHeard, time); gap >= m_shortestGap)
     {
         contact.lastGapEnd = time;
+        contact.lastGap = gap;
     }
 }
 

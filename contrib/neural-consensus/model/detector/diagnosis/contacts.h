@@ -63,6 +63,7 @@ class Contacts
         bool isWatched{false};
         Nanos lastHeard{};
         Nanos lastGapEnd{};
+        Nanos lastGap{}; //!< its length
         Nanos lastHeartbeat{};
         std::optional<Nanos> roundTrip; //!< the fastest one on its link
         std::deque<TimeSpan> losses;    //!< a period for each recent lost heartbeat, but no outages

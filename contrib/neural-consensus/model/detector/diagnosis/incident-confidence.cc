@@ -5,6 +5,7 @@
 #include "reports.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
 namespace ns3::neural
@@ -14,14 +15,29 @@ namespace
 {
 
 // A logistic regression, whose weights `scripts/workflow.sh trust` fits and prints.
-constexpr double WEIGHT_OF_OVERLAPS = -1;
-constexpr double WEIGHT_OF_ODDS = 0.2;
-constexpr double ODDS_OF_RARE_KIND = 2;
+constexpr double WEIGHT_OF_OVERLAPS = -0.79;
+constexpr double WEIGHT_OF_ODDS = 0.41;
+constexpr double ODDS_OF_RARE_KIND = 1.89;
 const std::map<std::string, double> ODDS_OF_KIND{
-    {"crashed", 5},
+    {"byzantine", 3.35},
+    {"crashed", 4.89},
+    {"cut link", 1.59},
+    {"cut links", 0.99},
+    {"paused", -1.49},
+    {"pre-failure", -0.54},
+    {"proven lie", 4.22},
+    {"restarted", 4.03},
+    {"slow disk", 2.05},
+    {"slow link", 1.35},
+    {"slow memory", 2.36},
+    {"slow path", 0.37},
+    {"slow paths", 0.56},
+    {"slow processor", 2.66},
+    {"split", 1.41},
+    {"was down", 2.48},
 };
 
-/** @return whether no server is silent to some of the incident's servers only */
+/** @return whether the paths are all those between two groups of servers */
 bool
 IsCleanSplit(const std::set<Path>& paths)
 {

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cmath>
 #include <ranges>
+#include <utility>
 
 namespace ns3::neural
 {
@@ -27,6 +28,36 @@ ServersOf(const Incident& incident)
         servers.insert({from, to});
     }
     return incident.paths.empty() ? std::set{incident.server} : servers;
+}
+
+/**
+ * A model takes any number of servers, so a part of a large cluster can stand for all of it.
+ * @return the server or the strongest link of an incident, and some of their peers
+ */
+std::set<uint32_t>
+SampleAround(const Incident& incident, const Contacts& contacts, const ClusterOdds& odds)
+{
+    constexpr std::size_t MOST_SERVERS = 7;
+    std::vector<uint32_t> servers{incident.server};
+    if (!incident.paths.empty())
+    {
+        const auto oddsOf = [&odds](Link link) {
+            return odds.links.contains(link) ? odds.links.at(link) : -CERTAIN_ODDS;
+        };
+        const Link strongest = std::ranges::max(LinksOf(incident.paths), {}, oddsOf);
+        servers = {strongest.first, strongest.second};
+    }
+    for (std::size_t next = 0; next < servers.size(); ++next)
+    {
+        for (const uint32_t peer : contacts.PeersOf(servers[next]))
+        {
+            if (servers.size() < MOST_SERVERS && !std::ranges::contains(servers, peer))
+            {
+                servers.push_back(peer);
+            }
+        }
+    }
+    return {std::from_range, servers};
 }
 
 /** @return the measurements of which the model sees a feature that is not at its usual value */
@@ -145,7 +176,7 @@ IncidentExplainer::Step(const ClusterView& view,
         Told& told = m_told[incident.number];
         if (change == IncidentChange::OPENED || !HaveSameWords(incident, told.incident))
         {
-            Explain(view, learned, incident);
+            Explain(view, odds, learned, incident);
             told.incident = incident;
         }
         told.closedAt = change == IncidentChange::CLOSED ? view.Now() : Nanos::max();
@@ -173,10 +204,18 @@ IncidentExplainer::NoteTroubles(Nanos now, const ClusterOdds& odds)
     }
     for (const auto& [id, server] : odds.servers)
     {
-        if (std::ranges::any_of(server.slow,
-                                [](const auto& each) { return each.second > ODDS_OF_TROUBLE; }))
+        const auto isRaised = [](float each) { return each > ODDS_OF_TROUBLE; };
+        if (std::ranges::any_of(server.slow | std::views::values, isRaised) ||
+            (odds.judgesLies && isRaised(server.lie)))
         {
             troubled.insert(id);
+        }
+    }
+    for (const auto& [link, own] : odds.links)
+    {
+        if (own > ODDS_OF_TROUBLE)
+        {
+            troubled.insert({link.first, link.second});
         }
     }
     for (auto& [path, history] : m_histories)
@@ -190,6 +229,7 @@ IncidentExplainer::NoteTroubles(Nanos now, const ClusterOdds& odds)
 
 void
 IncidentExplainer::Explain(const ClusterView& view,
+                           const ClusterOdds& odds,
                            const LearnedOdds* learned,
                            Incident& incident) const
 {
@@ -223,7 +263,7 @@ IncidentExplainer::Explain(const ClusterView& view,
     }
     else if (std::ranges::any_of(running | std::views::keys, shows))
     {
-        ExplainScore(running, learned, incident);
+        ExplainScore(running, SampleAround(incident, view.GetContacts(), odds), learned, incident);
     }
     incident.overlaps = OverlapsOf(incident);
     incident.confidence = ConfidenceIn(incident);
@@ -231,15 +271,22 @@ IncidentExplainer::Explain(const ClusterView& view,
 
 void
 IncidentExplainer::ExplainScore(const Histories& running,
+                                const std::set<uint32_t>& sample,
                                 const LearnedOdds* learned,
                                 Incident& incident) const
 {
     const PairModel& model = m_model.value();
+    Histories rescored = running;
+    std::erase_if(rescored, [&](const auto& pair) {
+        return (learned || !model.config.isCentral) &&
+               !(sample.contains(pair.first.from) && sample.contains(pair.first.to));
+    });
     const auto seen = learned ? std::vector<std::size_t>() : ColumnsOf(model.config.Inputs());
     const std::set<uint32_t> servers = ServersOf(incident);
     std::map<Path, std::vector<float>> usualRows;
     MeasurementSet candidates;
-    for (const auto& [path, history] : running)
+    candidates[std::to_underlying(Measured::WRITE_TIME)] = learned != nullptr; // for the DiskAlarm
+    for (const auto& [path, history] : rescored)
     {
         if (servers.contains(path.from) || servers.contains(path.to))
         {
@@ -248,16 +295,16 @@ IncidentExplainer::ExplainScore(const Histories& running,
             candidates |= ChangedIn(history->RowBefore(model.Ticks()), usual, seen);
         }
     }
-    const auto rescore = [&](const Incident& each, std::span<const Counterfactual> cases) {
-        return learned ? learned->Rescore(each, cases) : RescorePairs(model, running, each, cases);
-    };
+    const Rescore rescore = learned ? std::bind_front(&LearnedOdds::Rescore, learned, sample)
+                                    : RescoreOfPairs(model, rescored, incident, usualRows);
     MeasurementSet unusual;
     for (std::size_t place = 0; place < MEASUREMENT_COUNT; ++place)
     {
         const Explanation each = ExplainMeasurement(place, incident, running);
         unusual[place] = each.value > each.usualHigh + Measurements()[place].resolution;
     }
-    const Attribution attribution = Attribute(incident, usualRows, candidates, unusual, rescore);
+    const Attribution attribution =
+        rescore ? Attribute(incident, usualRows, candidates, unusual, rescore) : Attribution();
     for (const auto& [place, share] : attribution.drivers)
     {
         incident.explanations.push_back(ExplainMeasurement(place, incident, running));

@@ -52,8 +52,12 @@ class IncidentExplainer
     };
 
     void NoteTroubles(Nanos now, const ClusterOdds& odds);
-    void Explain(const ClusterView& view, const LearnedOdds* learned, Incident& incident) const;
+    void Explain(const ClusterView& view,
+                 const ClusterOdds& odds,
+                 const LearnedOdds* learned,
+                 Incident& incident) const;
     void ExplainScore(const Histories& running,
+                      const std::set<uint32_t>& sample,
                       const LearnedOdds* learned,
                       Incident& incident) const;
     Explanation ExplainProof(uint32_t liar) const;

@@ -270,10 +270,12 @@ Describe(const Explanation& explanation)
                            WithUnit(value, unit),
                            WithUnit(high, unit));
     }
+    const bool isUnconfirmed = std::isnan(share) && !std::isnan(usual) && !observers.empty();
     const int more = std::isnan(value + usual) ? 0 : DecimalsToDiffer(value, usual);
     return name + (std::isnan(value) ? "" : " " + WithUnit(value, unit, more)) +
            (std::isnan(usual) ? "" : ", usually " + WithUnit(usual, unit, more)) +
-           (observers.empty() ? "" : ", seen by " + ListServers(observers));
+           (observers.empty() ? "" : ", seen by " + ListServers(observers)) +
+           (isUnconfirmed ? " (unusual, but not confirmed by the model)" : "");
 }
 
 bool

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <ranges>
 #include <utility>
 
 namespace ns3::neural
@@ -84,8 +85,13 @@ LearnedOdds::Step(const ClusterView& view)
 }
 
 std::vector<float>
-LearnedOdds::Rescore(const Incident& incident, std::span<const Counterfactual> cases) const
+LearnedOdds::Rescore(const std::set<uint32_t>& servers,
+                     const Incident& incident,
+                     std::span<const Counterfactual> cases) const
 {
+    const auto isAmong = [&servers](const auto& row) {
+        return servers.contains(row.first.from) && servers.contains(row.first.to);
+    };
     ClusterNetwork network = m_network;
     Rows rows;
     std::vector<float> odds;
@@ -96,7 +102,7 @@ LearnedOdds::Rescore(const Incident& incident, std::span<const Counterfactual> c
         network.SetStates(m_past.front().before);
         for (const PastStep& step : m_past)
         {
-            rows = step.rows;
+            rows.assign_range(step.rows | std::views::filter(isAmong));
             for (auto& [path, row] : rows)
             {
                 each.Apply(path, row.features);

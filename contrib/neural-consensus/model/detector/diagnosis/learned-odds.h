@@ -31,8 +31,9 @@ class LearnedOdds
     /** To be called at each step of the diagnosis. */
     const ClusterOdds& Step(const ClusterView& view);
 
-    /** Runs its last steps again in each of the cases, as a Rescore. */
-    std::vector<float> Rescore(const Incident& incident,
+    /** As a Rescore, runs its last steps again with the pairs of these servers. */
+    std::vector<float> Rescore(const std::set<uint32_t>& servers,
+                               const Incident& incident,
                                std::span<const Counterfactual> cases) const;
 
   private:

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 #include <ranges>
 
 namespace ns3::neural
@@ -13,28 +14,66 @@ namespace ns3::neural
 namespace
 {
 
+using PairHistories = std::map<Path, const PairHistory*>;
+
 /** @return the scores of the paths in each of the cases, one case behind the other */
 std::vector<Scores>
 ScoreCases(const PairModel& model,
-           const std::map<Path, const PairHistory*>& histories,
+           const PairHistories& histories,
+           std::size_t usualTicks,
            std::span<const Counterfactual> cases)
 {
     std::vector<PeerPair> pairs;
-    std::vector<std::vector<float>> ticks(model.Ticks());
+    std::vector<std::vector<float>> ticks(usualTicks + model.Ticks());
     for (const Counterfactual& each : cases)
     {
         for (const auto& [path, history] : histories)
         {
             pairs.push_back({path.to, path.from});
-            for (const auto [age, rows] : std::views::enumerate(ticks | std::views::reverse))
+            for (std::size_t age = 0; age < ticks.size(); ++age)
             {
-                const std::vector<float>& row = history->RowBefore(age);
+                const bool isUsual = age >= model.Ticks() && each.usualRows.contains(path);
+                const auto& row = isUsual ? each.usualRows.at(path) : history->RowBefore(age);
+                std::vector<float>& rows = ticks[ticks.size() - 1 - age];
                 rows.append_range(row);
                 each.Apply(path, std::span(rows).last(row.size()));
             }
         }
     }
     return model.score(pairs, ticks);
+}
+
+std::vector<float>
+RescorePairs(const PairModel& model,
+             const PairHistories& histories,
+             std::size_t usualTicks,
+             const Incident& incident,
+             std::span<const Counterfactual> cases)
+{
+    std::vector<Scores> scores;
+    // A central monitor needs each pair once in a batch.
+    for (const auto batch :
+         cases | std::views::chunk(model.config.isCentral ? 1 : std::ssize(cases)))
+    {
+        scores.append_range(ScoreCases(model, histories, usualTicks, batch));
+    }
+    std::vector<float> odds;
+    for (const auto ofCase : scores | std::views::chunk(std::ssize(histories)))
+    {
+        std::vector<float> own;
+        for (const auto& [path, each] : std::views::zip(histories | std::views::keys, ofCase))
+        {
+            if (Shows(path, incident))
+            {
+                own.push_back(OddsIn(each, incident.failureClass));
+            }
+        }
+        // A lie may have a single victim.
+        odds.push_back(incident.failureClass == FailureClass::BYZANTINE
+                           ? std::ranges::max(own)
+                           : std::reduce(own.begin(), own.end()) / static_cast<float>(own.size()));
+    }
+    return odds;
 }
 
 } // namespace
@@ -58,37 +97,28 @@ OddsIn(const Scores& scores, FailureClass failureClass)
     return std::clamp(std::log(chance / std::max(1 - chance, 0.0F)), -CERTAIN_ODDS, CERTAIN_ODDS);
 }
 
-std::vector<float>
-RescorePairs(const PairModel& model,
-             const std::map<Path, const PairHistory*>& histories,
-             const Incident& incident,
-             std::span<const Counterfactual> cases)
+Rescore
+RescoreOfPairs(const PairModel& model,
+               PairHistories histories,
+               const Incident& incident,
+               const std::map<Path, std::vector<float>>& usualRows)
 {
-    std::map<Path, const PairHistory*> scored = histories;
-    const bool isCentral = model.config.isCentral; // and so needs each pair once in a batch
-    std::erase_if(scored,
-                  [&](const auto& pair) { return !isCentral && !Shows(pair.first, incident); });
-    std::vector<Scores> scores;
-    for (const auto batch : cases | std::views::chunk(isCentral ? 1 : std::ssize(cases)))
+    constexpr std::size_t TICKS_OF_BASELINE = 100;
+    const auto shows = [&incident](const auto& pair) { return Shows(pair.first, incident); };
+    if (!model.config.isCentral)
     {
-        scores.append_range(ScoreCases(model, scored, batch));
+        std::erase_if(histories, std::not_fn(shows));
     }
-    std::vector<float> odds;
-    for (const auto ofCase : scores | std::views::chunk(std::ssize(scored)))
+    const std::array actual{Counterfactual{usualRows, {}}};
+    for (const std::size_t usualTicks : {0UZ, TICKS_OF_BASELINE})
     {
-        float sum = 0;
-        float observers = 0;
-        for (const auto& [path, each] : std::views::zip(scored | std::views::keys, ofCase))
+        if (std::ranges::any_of(histories, shows) &&
+            RescorePairs(model, histories, usualTicks, incident, actual).front() > 0)
         {
-            if (Shows(path, incident))
-            {
-                sum += OddsIn(each, incident.failureClass);
-                ++observers;
-            }
+            return std::bind_front(RescorePairs, std::cref(model), histories, usualTicks);
         }
-        odds.push_back(sum / observers);
     }
-    return odds;
+    return nullptr;
 }
 
 } // namespace ns3::neural

@@ -27,16 +27,20 @@ struct PairModel
 float OddsIn(const Scores& scores, FailureClass failureClass);
 
 /**
- * @param model sees the last rows again, from an empty state
+ * The model sees the last rows again, from an empty state. If it then does not report, it first
+ * sees usual rows for a while, since it may learn a baseline.
+ *
+ * @param model has to live as long as the result
  * @param histories of the pairs whose observers run
  * @param incident of slowness or of a lie
- * @param cases as for Rescore
- * @return for each case, the mean log odds of the incident's observers
+ * @param usualRows as in a Counterfactual
+ * @return what gives the mean log odds of the incident's observers, or for a lie the highest; null
+ *         if the model does not report the incident again
  */
-std::vector<float> RescorePairs(const PairModel& model,
-                                const std::map<Path, const PairHistory*>& histories,
-                                const Incident& incident,
-                                std::span<const Counterfactual> cases);
+Rescore RescoreOfPairs(const PairModel& model,
+                       std::map<Path, const PairHistory*> histories,
+                       const Incident& incident,
+                       const std::map<Path, std::vector<float>>& usualRows);
 
 } // namespace ns3::neural
 

@@ -29,7 +29,8 @@ SilenceOn(const ClusterView& view, const Incident& incident, Path path)
     const Nanos present = view.Now() - contact.lastHeard;
     const std::vector<Absence>& absences = contacts.AbsencesOf(path.from);
     const bool hasEnded = incident.server != 0 && !view.IsAbsent(path.from) && !absences.empty();
-    return hasEnded ? absences.back().span.Length() : present;
+    const Nanos healed = contact.lastGapEnd >= incident.lastStart ? contact.lastGap : Nanos();
+    return hasEnded ? absences.back().span.Length() : std::max(present, healed);
 }
 
 } // namespace

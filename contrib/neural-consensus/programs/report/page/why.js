@@ -59,7 +59,7 @@ function drawScore(place, incident, { series, threshold }) {
 function wordsOfScore({ highest, threshold }, isMissed) {
   const reached = highest >= 0.02 ? `reached ${highest.toFixed(2)}` : "stayed below 0.02";
   const verdict = !isMissed ? "" : highest > threshold
-    ? " So a hold, another incident or a silent server kept it back." : " So the fault was too faint for the model.";
+    ? " So a hold, another incident or a silent server kept it back." : " So the model did not react enough.";
   return `The model's score ${reached}. An incident opens above ${threshold.toFixed(2)}, the dashed line.${verdict}`;
 }
 
