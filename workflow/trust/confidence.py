@@ -26,8 +26,8 @@ def spells_in(places: Sequence[Path]) -> pd.DataFrame:
     """Each with the scores of its explanations."""
     def of_run(place: Path) -> pd.DataFrame:
         first = pd.read_csv(place / "spell-explanations.csv").query("rank == 1")
-        return spells_of(place, DETECTOR).merge(first, how="left", left_on=["detector", "incident", "known_s"],
-                                                right_on=["detector", "incident", "time_s"])
+        return spells_of(place, DETECTOR).merge(first.rename(columns={"time_s": "known_s"}), how="left",
+                                                on=["detector", "incident", "known_s"])
 
     spells = pd.concat(map(of_run, places), ignore_index=True)
     return spells.assign(is_right=spells.outcome.isin(RIGHT))
@@ -76,14 +76,16 @@ def write(folder: Path, fitted: pd.DataFrame, tested: pd.DataFrame) -> None:
     weights = [["input", "weight"], *([name, f"{each:.2f}"] for name, each in fitted_weights(fitted).items())]
     brier, of_constant = ((tested.confidence - tested.is_right) ** 2).mean(), tested.is_right.var(ddof=0)
     presets.write_page(
-        folder, {"faithfulness": faithfulness_of(tested), "confidence": calibration_of(tested), "weights": weights},
+        folder,
+        {"faithfulness": faithfulness_of(tested), "confidence": calibration_of(tested), "weights": weights},
         [f"The Brier score is {brier:.3f}, and that of the best constant {of_constant:.3f}.",
          "The weights are fitted to other seeds. After a new model, put them into incident-confidence.cc."])
 
 
 def main(snakemake: Any) -> None:
     settings, folder = snakemake.params.settings, Path(snakemake.output.tables).parent
-    runner, options = presets.runner_of(folder, snakemake.threads), [f"--detector={DETECTOR}", NO_ANOMALY_SCORES]
+    runner = presets.runner_of(folder, snakemake.threads)
+    options = [f"--detector={DETECTOR}", NO_ANOMALY_SCORES]
     fitted, tested = (spells_in(places_of(f"The runs to {step}", runner,
                                           long_trials(settings | settings[step], "random"), options))
                       for step in ("fit", "test"))

@@ -52,8 +52,8 @@ def main(snakemake: Any) -> None:
     for label, text in labels_of(points).items():
         scores = [faults_named(label, rows_of(place, label)) for place in faulty]
         slowness = sum(spells_of(place, label).kind.str.match("slow|pre-failure").sum() for place in healthy)
-        rows.append((*points[text], 100 * sum(each.part for each in scores) / sum(each.whole for each in scores),
-                     slowness / (len(healthy) * settings["long_s"] / 3600)))
+        share = sum(each.part for each in scores) / sum(each.whole for each in scores)
+        rows.append((*points[text], 100 * share, slowness / (len(healthy) * settings["long_s"] / 3600)))
     table = pd.DataFrame(rows, columns=["decided by", "wrong-reports", DIAGNOSED, NOISE])
     draw(table, folder / "thresholds.png")
     presets.write_page(folder, {"thresholds": [list(table), *table.round(2).astype(str).to_numpy().tolist()]})

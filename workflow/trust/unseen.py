@@ -3,7 +3,7 @@
 
 import shutil
 import subprocess
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from itertools import product
 from pathlib import Path
@@ -20,37 +20,44 @@ from workflow.shared.presets import Settings, case_of, seeds_of
 from workflow.shared.programs import PROGRAMS
 from workflow.trust.runs import places_of
 
-NETWORK = ("--type=lstm-autoencoder --profile=vitals --causes=1 --all-windows=1 --window=10 --max-class-weight=3 "
-           "--least-scale=0.2 --input-noise=0.05 --observers=1 --forecast-decides=1").split()
-TURNS = 3  # times a fault's length until the next one, so that a calm stretch of that length comes before each
+NETWORK = ("--type=lstm-autoencoder --profile=vitals --causes=1 --all-windows=1 --window=10 "
+           "--max-class-weight=3 --least-scale=0.2 --input-noise=0.05 --observers=1 "
+           "--forecast-decides=1").split()
+TURNS = 3  # times a fault's length until the next one, so that a calm stretch comes before each
 LASTING_TICKS = 10  # for which most observers have to see an anomaly
+
+
+def trials_of(settings: Settings, seeds: Iterable[int]) -> list[Trial]:
+    return [Trial("", case_of(topology, f"--topology={topology}", settings["cluster"]), seed)
+            for topology, seed in product(settings["topologies"], seeds)]
 
 
 def trained_without(kind: str, settings: Settings, runner: Runner, forecast: str) -> list[str]:
     """The command that makes the model. A resource that runs out would show it the symptoms of each kind."""
     *faults, weights = dense_faults()
     kept = [each for each in weights.partition("=")[2].split(",") if not each.startswith((kind, "degrade"))]
-    trials = (Trial("", case_of(topology, f"--topology={topology}", settings["cluster"]), seed)
-              for topology, seed in product(settings["topologies"], seeds_of(settings, settings["training_runs"])))
+    trials = trials_of(settings, seeds_of(settings, settings["training_runs"]))
     places = places_of(f"Runs without {kind}", runner, trials,
                        [*faults, f"--fault-weights={','.join(kept)},{kind}:0,degrade:0", "--observations",
                         "--profile=vitals", f"--duration={settings['training_s']}s"],
                        ("observations.csv", "labels.csv"))
     return [f"{PROGRAMS}/train-detector", "--quiet", *NETWORK, *settings["training"].split(),
-            f"--forecast={forecast}", *(f"--data={place}" for place in places), f"--out={runner.folder / kind}.ncm"]
+            f"--forecast={forecast}", *(f"--data={place}" for place in places),
+            f"--out={runner.folder / kind}.ncm"]
 
 
 def notices_in(place: Path, threshold: float, calm_s: float) -> Iterator[tuple[bool, ...]]:
-    """For each fault, and then for the calm before it: whether the score exceeds the model's threshold, whether
-    it doubles against the run's first seconds, and whether an incident opens."""
-    verdicts, spells = pd.read_csv(place / "verdicts.csv"), pd.read_csv(place / "incident-spells.csv", dtype=str)
-    scores = verdicts.groupby(["target", "time_s"]).anomaly.median()
+    """For each fault, and then for the calm before it: whether the score exceeds the model's threshold,
+    whether it doubles against the run's first seconds, and whether an incident opens."""
+    spells = pd.read_csv(place / "incident-spells.csv", dtype=str)
+    scores = pd.read_csv(place / "verdicts.csv").groupby(["target", "time_s"]).anomaly.median()
 
     def notices(server: str, start_s: float, end_s: float) -> list[bool]:
         own = scores[int(server)]
-        usual = own.loc[:own.index[0] + calm_s].median()
+        usual = own.truncate(after=own.index[0] + calm_s).median()
         is_new = spells.opened_s.astype(float).between(start_s, end_s)
-        return [*((own.loc[start_s:end_s] > limit).sum() >= LASTING_TICKS for limit in (threshold, 2 * usual)),
+        return [*((own.truncate(start_s, end_s) > limit).sum() >= LASTING_TICKS
+                  for limit in (threshold, 2 * usual)),
                 (is_new & spells.target.str.contains(rf"\b{server}\b")).any()]
 
     for fault in pd.read_csv(place / "faults.csv", dtype={"target": str}).itertuples():
@@ -62,10 +69,9 @@ def row_of(kind: str, settings: Settings, runner: Runner) -> list[str]:
     model, length_s = runner.folder / f"{kind}.ncm", settings["fault_s"]
     faults = [f"--fault={kind}@{(TURNS * turn + 2) * length_s}s+{length_s}s:node={turn % 3 + 1}"
               for turn in range(settings["faults"])]
-    trials = (Trial("", case_of(topology, f"--topology={topology}", settings["cluster"]), settings["first_seed"])
-              for topology in settings["topologies"])
-    places = places_of(f"Runs with {kind}", runner, trials,
-                       [*faults, f"--detector=lstm:model={model}", f"--duration={TURNS * len(faults) * length_s}s"],
+    places = places_of(f"Runs with {kind}", runner, trials_of(settings, [settings["first_seed"]]),
+                       [*faults, f"--detector=lstm:model={model}",
+                        f"--duration={TURNS * len(faults) * length_s}s"],
                        ("verdicts.csv", "incident-spells.csv", "faults.csv"))
     threshold = header_of(model.read_bytes())["anomaly_threshold"]
     notices = pd.DataFrame(each for place in places for each in notices_in(place, threshold, length_s))

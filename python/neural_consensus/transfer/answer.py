@@ -107,7 +107,8 @@ def on_scratch(result: Result, source: str, target: str) -> str:
     scratch = f"A {'model' if result.is_of_classifier else 'forecast'} from scratch"
     goal = f"to match {in_words(result, source)}"
     if enough:
-        verdict = f"{scratch} needs {f'more than {too_few:g} and ' if too_few else ''}at most {counted(enough)} {goal}"
+        least = f"more than {too_few:g} and " if too_few else ""
+        verdict = f"{scratch} needs {least}at most {counted(enough)} {goal}"
     elif too_few:
         verdict = f"{scratch} needs more than {counted(too_few)} {goal}"
     else:
@@ -120,7 +121,8 @@ def on_scratch(result: Result, source: str, target: str) -> str:
 
 def on_baseline(result: Result, target: str) -> str:
     if not result.is_of_classifier:
-        return f"The best timeout takes {text_of(result, result.at(PRETRAINED, target, 0, OF_TIMEOUT).value)} s."
+        time_s = result.at(PRETRAINED, target, 0, OF_TIMEOUT).value
+        return f"The best timeout takes {text_of(result, time_s)} s."
     share = with_interval(result, result.at(PRETRAINED, target, 0, OF_RULES + DIAGNOSED), " %")
     return f"Alert rules diagnose {share}, with {on_incidents(result, PRETRAINED, target, 0, OF_RULES)}."
 
@@ -131,7 +133,8 @@ def paragraphs_on(result: Result, target: str) -> Iterator[str]:
     for source in (each for each in sources if each != UNLABELLED):
         tuned = [source, UNLABELLED] if source == PRETRAINED and UNLABELLED in sources else [source]
         is_goal = not mark_of(result, source, target, 0)
-        yield " ".join([on_unchanged(result, source, target), *(on_tuning(result, each, target) for each in tuned),
+        yield " ".join([on_unchanged(result, source, target),
+                        *(on_tuning(result, each, target) for each in tuned),
                         *[on_scratch(result, source, target)] * is_goal])
     yield on_baseline(result, target)
 
@@ -149,7 +152,8 @@ def table_of(result: Result, target: str) -> list[list[str]]:
         sizes = [minutes for _, minutes in models if (source, minutes) != (UNLABELLED, 0)]
         for minutes in sizes:
             gain = result.get(source, target, minutes, TUNING_GAIN)
-            rates = [result.get(source, target, minutes, each) for each in (FALSE_WHEN_HEALTHY, ALL_INCIDENTS)]
+            rates = [result.get(source, target, minutes, each)
+                     for each in (FALSE_WHEN_HEALTHY, ALL_INCIDENTS)]
             rows.append([model_name(result, source) * (minutes == sizes[0]),
                          f"{minutes:g}" if minutes else "unchanged",
                          with_interval(result, result.at(source, target, minutes))
@@ -186,7 +190,8 @@ def terminal_lines(result: Result, on_pretraining: Sequence[str]) -> list[str]:
     lines = []
     for target in result.experiment.targets:
         lines.append(f"On {result.experiment.short_names[target]}:")
-        lines += [line for each in paragraphs_on(result, target) for line in lines_of(f"- {each}", WIDTH, "  ")]
+        lines += [line for each in paragraphs_on(result, target)
+                  for line in lines_of(f"- {each}", WIDTH, "  ")]
         lines += ["", *aligned(table_of(result, target)), ""]
     return lines + [line for note in notes_on(result, on_pretraining) for line in lines_of(note, WIDTH)]
 

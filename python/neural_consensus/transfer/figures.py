@@ -26,8 +26,8 @@ from neural_consensus.transfer.experiment import PRETRAINED, SCRATCH, Experiment
 
 OF_CLASSIFIERS = (DIAGNOSED, ALL_INCIDENTS, FALSE_WHEN_HEALTHY, CONGESTED, FALSE_SECONDS, INCIDENTS_RIGHT)
 GAIN = "named_minus_pretrained"  # on the same faults as the unchanged pretrained model
-# Against a source as it is, on the same faults or heartbeats: the share of faults that a model diagnoses more,
-# or the share of the detection time that it saves.
+# Against a source as it is, on the same faults or heartbeats: the share of faults that a model diagnoses
+# more, or the share of the detection time that it saves.
 TUNING_GAIN, SCRATCH_GAIN = "gain_by_fine_tuning", "gain_from_scratch"
 MATCHING_LOSS = {True: 0.03, False: 0.1}  # that a classifier or a forecast may have, and still match another
 OF_TIMEOUT = "best_timeout_s"  # beside the unchanged pretrained model
@@ -92,7 +92,8 @@ def of_classifiers(experiment: Experiment, target: str, scores: pd.DataFrame) ->
         for figure in OF_CLASSIFIERS:
             yield Key(source, target, minutes, figure), value_of(label_of(source, minutes), figure)
         if (source, minutes) != (PRETRAINED, 0):
-            yield Key(source, target, minutes, GAIN), gain_of(faults_of(label_of(source, minutes)), pretrained)
+            own = faults_of(label_of(source, minutes))
+            yield Key(source, target, minutes, GAIN), gain_of(own, pretrained)
     for key, model, unchanged in pairs_of(experiment, target):
         yield key, gain_of(faults_of(model), faults_of(unchanged))
     for figure in OF_CLASSIFIERS:

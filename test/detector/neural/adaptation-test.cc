@@ -98,8 +98,12 @@ class NeuralAdaptation : public ::testing::Test
         training.freezeEncoder = freezeEncoder;
         TrainingObserver nobody;
         std::ostringstream out;
-        LoadBackend()
-            .Adapt(ReadModelFile(model), known, training, WindowsToAdaptTo(dataset), out, nobody);
+        LoadBackend().Adapt(ReadModelFile(model),
+                            known,
+                            training,
+                            WindowsToAdaptTo(dataset, dataset.RunCount()),
+                            out,
+                            nobody);
         std::string file = m_folder.Path("adapted");
         WriteFile(file, out.str());
         return file;
@@ -259,7 +263,7 @@ TEST(FiveClassF1, LeavesOutPreFailureAndClassesThatDoNotOccur)
 TEST_F(NeuralAdaptation, TakesSoManyEpisodesOfEachClass)
 {
     const WindowDataset dataset = ReadRuns(s_home->Path("runs"), WINDOW);
-    TrainingData data = WindowsToAdaptTo(dataset);
+    TrainingData data = WindowsToAdaptTo(dataset, dataset.RunCount());
     KeepEpisodes(data, 2, 1);
     std::map<FailureClass, std::set<uint32_t>> runs;
     for (const uint32_t index : data.training)

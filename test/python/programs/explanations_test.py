@@ -78,7 +78,8 @@ class Explanations(Runs):
             self.assertGreater(float(row["value"]), 2 * float(row["usual"]), row["text"])
 
     def test_a_large_cluster_is_explained_by_a_part_and_seen_by_all(self):
-        (first, *_) = self.explained("--nodes=10", "--fault=slow-link@5s+9s:node=9,delay=80ms")["9 slow: link"]
+        (first, *_) = self.explained("--nodes=10",
+                                     "--fault=slow-link@5s+9s:node=9,delay=80ms")["9 slow: link"]
         self.assertEqual((first["measurement"], first["observers"]), ("round trip", "1/2/3/4/5/6/7/8/10"))
 
     def test_a_silence_says_who_has_not_heard_whom_also_for_a_timeout(self):
@@ -92,7 +93,8 @@ class Explanations(Runs):
         found = self.explained("--protocol=tendermint", "--nodes=4",
                                "--fault=byzantine-equivocating@5s+10s:node=3")
         (proof,) = found["3 byzantine, with proof"]
-        self.assertIn(proof["measurement"], {f"proof of {row['rule']}" for row in self.rows("run/proofs.csv")})
+        self.assertIn(proof["measurement"],
+                      {f"proof of {row['rule']}" for row in self.rows("run/proofs.csv")})
 
     def test_they_come_from_a_users_model_and_not_from_the_fault(self):
         both = (SLOW_DISK, "--fault=slow-cpu@5s+10s:node=2,delay=50ms")
@@ -108,8 +110,10 @@ class Explanations(Runs):
     def test_a_model_that_learns_a_baseline_in_its_state_gets_it_again(self):
         (self.place / "mine.py").write_text(LEARNING)
         with mock.patch.dict(os.environ, WITH_NUMPY):
-            rows = self.explained("--fault=slow-link@5s+9s:node=2,delay=80ms", detector="neural:model=mine.py")
-        self.assertEqual([(row["measurement"], row["share"]) for row in rows["2 slow"]], [("round trip", "1")])
+            rows = self.explained("--fault=slow-link@5s+9s:node=2,delay=80ms",
+                                  detector="neural:model=mine.py")
+        self.assertEqual([(row["measurement"], row["share"]) for row in rows["2 slow"]],
+                         [("round trip", "1")])
 
     def test_a_rule_with_a_long_hold_names_the_measurement_of_its_cause(self):
         (row,) = self.explained(SLOW_DISK, detector="alert-rules:disk-hold=4s")["2 slow: disk"]
@@ -122,8 +126,8 @@ class Explanations(Runs):
     def test_verbose_prints_them_with_the_confidence(self):
         (first, *_) = self.explained(SLOW_DISK, "--verbose")["2 slow: disk"]
         (incident,) = self.rows("run/incidents.csv")
-        self.assertIn(f"2 slow: disk (confidence {100 * float(incident['confidence']):.0f} %) {first['text']}",
-                      self.printed)
+        percent = 100 * float(incident["confidence"])
+        self.assertIn(f"2 slow: disk (confidence {percent:.0f} %) {first['text']}", self.printed)
 
     def test_the_confidence_falls_beside_another_incident_about_the_same_server(self):
         def of_cut(crashed):

@@ -15,7 +15,8 @@ HARD = ("--epochs=20", "--learning-rate=0.01")
 
 class Rehearsal(Runs):
     def program(self, name, *options, status=0, **more):
-        done = subprocess.run([PROGRAMS / name, *options], cwd=self.place, capture_output=True, text=True, **more)
+        done = subprocess.run([PROGRAMS / name, *options], cwd=self.place, capture_output=True, text=True,
+                              **more)
         self.assertEqual(done.returncode, status, done.stderr)
         return done.stdout + done.stderr
 
@@ -36,7 +37,8 @@ class Rehearsal(Runs):
 
     def test_the_default_runs_are_simulated_once_and_keep_the_diagnoses(self):
         self.simulate(*RECORDED, "--duration=20s", out="healthy")
-        said = self.program("adapt-detector", "--model=neural", "--data=healthy", "--epochs=1", "--out=mine.ncm")
+        said = self.program("adapt-detector", "--model=neural", "--data=healthy", "--epochs=1",
+                            "--out=mine.ncm")
         self.assertIn("--known=healthy and a rehearsal", said)
         self.simulate(*RECORDED, *FAULTS, "--detector=neural:model=mine.ncm")
         self.assertEqual([row["diagnosis"] for row in self.rows("run/incidents.csv")],
@@ -54,15 +56,17 @@ class Rehearsal(Runs):
         self.assertRegex(said, "^.*expected XDG_CACHE_HOME to name a folder.*\n$")
 
     def test_a_stored_configuration_with_the_former_switches_still_runs(self):
-        (self.place / "old.ini").write_text("all-layers = true\nweights-only = true\nall-windows = true\nhold = 2s\n")
-        self.assertEqual(self.program("adapt-detector", "--config=old.ini", "--model=neural", "--out=mine.ncm"),
+        (self.place / "old.ini").write_text("all-layers = true\nweights-only = true\nall-windows = true\n"
+                                            "hold = 2s\nmodel = neural\n")
+        self.assertEqual(self.program("adapt-detector", "--config=old.ini", "--out=mine.ncm"),
                          "set the hold 2s; wrote mine.ncm\n")
 
 
 class Evaluation(Runs):
     def test_the_calibration_error_follows_from_the_bins_and_both_pictures_open(self):
         self.simulate(*RECORDED, *FAULTS)
-        done = subprocess.run([PROGRAMS / "evaluate-detector", "--model=neural", "--data=run", "--out=scores"],
+        done = subprocess.run([PROGRAMS / "evaluate-detector", "--model=neural", "--data=run",
+                               "--out=scores"],
                               cwd=self.place, capture_output=True, text=True, check=True)
         reliability = json.loads((self.place / "scores/evaluation.json").read_text())["reliability"]["all"]
         bins = reliability["bins"]

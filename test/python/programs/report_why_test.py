@@ -28,7 +28,8 @@ class Why(Browsing):
             (own,), others = (self.script(HEIGHTS, f"{chart} .{line}") for line in ("own", "other"))
             self.assertEqual(len(others), 4)
             self.assertGreater(own, 30 + max(others))
-            self.assertRegex(said, r"score reached (1\.00|0\.9\d)\. An incident opens above 0\.85.* Confidence: \d+ %")
+            self.assertRegex(said, r"score reached (1\.00|0\.9\d)\. An incident opens above 0\.85"
+                                   r".* Confidence: \d+ %")
 
     def test_a_missed_fault_has_the_measurements_of_its_cause_and_its_score(self):
         said = self.choose(2)

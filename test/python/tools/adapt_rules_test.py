@@ -12,8 +12,6 @@ import pandas as pd
 from neural_consensus.adapt import decisions
 from neural_consensus.adapt.changes import AFTER, BEFORE
 from neural_consensus.adapt.paired import SIGNIFICANCE, p_value_of, paired
-from neural_consensus.adapt.parts import Classifier, Trial
-from neural_consensus.adapt.workshop import CHOICE
 from neural_consensus.compare.scoring import diagnoses
 from neural_consensus.compare.scoring.diagnoses import (DIAGNOSED, FALSE_SECONDS, NOISE, OF_KIND,
                                                         OF_RANDOM_KIND)

@@ -220,7 +220,8 @@ class Commands(unittest.TestCase):
     def test_faults_are_not_taken_for_health(self):
         self.call("consensus-scenario --nodes=3 --duration=30s --fault=host-crash@9s+5s --profile=vitals "
                   "--observations --out=run")
-        adapt = "adapt-detector --quiet --data=run --epochs=1 --windows-per-epoch=200 --rehearse=run --out=mine.ncm"
+        adapt = ("adapt-detector --quiet --data=run --epochs=1 --windows-per-epoch=200 --rehearse=run "
+                 "--out=mine.ncm")
         self.assertIn("--known=labels and a rehearsal", self.call(f"{adapt} --model=lstm"))
         said = self.call(f"{adapt} --model=neural --known=healthy")
         self.assertIn("the labels show faults", said)

@@ -46,22 +46,24 @@ def result_of(scratch, incidents=(0, 0, 0), spread=0):
 class Answer(unittest.TestCase):
     def test_says_what_the_source_achieves_what_tuning_adds_and_what_scratch_needs(self):
         for scratch, incidents, words in [
-                ((40, 70, 80), (0, 0, 0), r"needs more than 5 and at most 15 minutes .*: with 15, it gains 0 points"),
-                ((75, 75, 80), (0, 0, 0), r"needs at most 5 minutes .*: with 5, it gains \+5 points \(\+2 to \+8\)"),
+                ((40, 70, 80), (0, 0, 0), r"needs more than 5 and at most 15 .*: with 15, it gains 0 points"),
+                ((75, 75, 80), (0, 0, 0), r"needs at most 5 minutes .* gains \+5 points \(\+2 to \+8\)"),
                 ((40, 55, 60), (0, 0, 0), r"needs more than 60 minutes .*: with 60, it gains -10 points"),
                 ((40, 75, 80), (0, 2, 0), "needs more than 15 and at most 60 minutes"),
                 ((75, 75, 80), (2, 2, 2), "needs more than 60 minutes .* clearly more incidents")]:
             said = " ".join(" ".join(answer.terminal_lines(result_of(scratch, incidents), [])).split())
             with self.subTest(words):
-                self.assertRegex(said, r"^On lte: - Unchanged, the pretrained model diagnoses 70 % \(65 to 75\) "
-                                       r"of the faults, with 0 false incidents in a healthy hour. Fine-tuning on "
-                                       rf"60 labelled minutes adds 0 points \(-1 to \+1\), .* scratch {words}.* - "
-                                       r"Unchanged, mine.py .* - Alert rules diagnose 45 % \(39 to 51\)")
+                self.assertRegex(said, r"^On lte: - Unchanged, the pretrained model diagnoses 70 % "
+                                       r"\(65 to 75\) of the faults, with 0 false incidents in a healthy "
+                                       r"hour. Fine-tuning on 60 labelled minutes adds 0 points "
+                                       rf"\(-1 to \+1\), .* scratch {words}.* - Unchanged, mine.py .* - "
+                                       r"Alert rules diagnose 45 % \(39 to 51\)")
 
     def test_minutes_need_a_paired_interval_and_not_only_a_value(self):
         self.assertEqual(result_of((40, 72, 90)).need_of("pretrained", "lte"), (5, 15))
         self.assertEqual(result_of((40, 72, 90), spread=4).need_of("pretrained", "lte"), (5, 60))
-        self.assertIn("too small to say", answer.on_scratch(result_of((69, 70, 71), spread=4), "pretrained", "lte"))
+        self.assertIn("too small to say",
+                      answer.on_scratch(result_of((69, 70, 71), spread=4), "pretrained", "lte"))
 
     def test_a_gain_has_the_interval_of_the_faults_that_differ_also_with_one_seed(self):
         whole = result_of((70, 70, 70))
@@ -73,12 +75,14 @@ class Answer(unittest.TestCase):
 
     def test_each_source_has_its_own_minutes(self):
         result = result_of((40, 55, 60))
-        self.assertEqual([result.need_of(each, "lte") for each in ("pretrained", "mine.py")], [(60, None), (5, 15)])
+        self.assertEqual([result.need_of(each, "lte") for each in ("pretrained", "mine.py")],
+                         [(60, None), (5, 15)])
 
     def test_the_table_has_one_figure_in_a_cell_and_marks_a_model_that_reports_all_the_time(self):
         heads, *_, noisy, calm, _ = answer.table_of(result_of((40, 55, 69), incidents=(2, 0, 0)), "lte")
         self.assertEqual([heads, noisy, calm],
-                         [["model", "minutes", "diagnosed, %", "points added", "false incidents/h", "all incidents/h"],
+                         [["model", "minutes", "diagnosed, %", "points added", "false incidents/h",
+                           "all incidents/h"],
                           ["from scratch", "5", "40 (35 to 46)*", "", "120", "120"],
                           ["", "15", "55 (49 to 61)", "", "0", "0"]])
 
@@ -115,8 +119,10 @@ class Forecasts(unittest.TestCase):
     def test_one_that_cannot_be_quiet_is_marked_and_changes_no_other_figure(self):
         quiet, eager = (self.result_of(scratch) for scratch in ({0: 0.3, 900: 0.3}, {900: 0.05}))
         for result in quiet, eager:
-            self.assertRegex(" ".join(answer.paragraphs_on(result, "lte")), "after 0.4 s.* timeout takes 0.6 s")
-        self.assertEqual([answer.table_of(result, "lte")[-1][2] for result in (quiet, eager)], ["0.3", "0.05*"])
+            self.assertRegex(" ".join(answer.paragraphs_on(result, "lte")),
+                             "after 0.4 s.* timeout takes 0.6 s")
+        self.assertEqual([answer.table_of(result, "lte")[-1][2] for result in (quiet, eager)],
+                         ["0.3", "0.05*"])
         self.assertAlmostEqual(quiet.at("pretrained", "lte", 5, "gain_from_scratch").value, 0.25)
         self.assertEqual(eager.need_of("pretrained", "lte"), (5, None))
         self.assertAlmostEqual(eager.at("scratch", "lte", 5, "false_positives").value, 900)

@@ -122,7 +122,17 @@ class TorchBackend : public Backend
         training.Validate();
         WithTorchErrors([&] {
             const bool isStreaming = stored.config.type == ModelType::STREAMING;
-            if (known != Known::NOTHING)
+            const TrainingData ofTarget{data.dataset, data.validation, data.validation};
+            // The features of CORE are not measured against each path's past, so such a model
+            // gains more from new means than from learning that all is healthy.
+            if (known == Known::HEALTHY && !isStreaming && stored.config.profile == Profile::CORE)
+            {
+                TrainingConfig centring = training;
+                centring.classificationWeight = 0;
+                centring.freezeEncoder = true;
+                stored = ContinueAutoencoder(stored, centring, ofTarget, observer);
+            }
+            else if (known != Known::NOTHING)
             {
                 const auto learnOn = isStreaming ? ContinueStreaming : ContinueAutoencoder;
                 StoredModel tuned = learnOn(WithSharesOf(data, stored), training, data, observer);
@@ -131,7 +141,7 @@ class TorchBackend : public Backend
             }
             if (known == Known::HEALTHY && isStreaming)
             {
-                stored = MeasureHealthy(stored, {data.dataset, data.validation, data.validation});
+                stored = MeasureHealthy(stored, ofTarget);
             }
             // A few faults would trade the report rules' false incidents for diagnoses.
             if (known != Known::LABELS || training.fromScratch)

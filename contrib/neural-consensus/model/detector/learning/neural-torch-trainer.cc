@@ -302,6 +302,21 @@ Trainer::Validate(EpochReport& report)
     report.validationMacroF1 = confusion.MacroF1();
 }
 
+/**
+ * @return the means of another deployment. No scale shrinks: a feature that never moves in a short
+ *         recording would otherwise make every later move look huge.
+ */
+Normaliser
+Centred(const Normaliser& before, const Normaliser& there)
+{
+    std::vector<float> scale = before.Scale();
+    for (std::size_t i = 0; i < scale.size(); ++i)
+    {
+        scale[i] = std::max(scale[i], there.Scale()[i]);
+    }
+    return {there.Mean(), std::move(scale)};
+}
+
 } // namespace
 
 StoredModel
@@ -335,6 +350,11 @@ ContinueAutoencoder(const StoredModel& start,
     if (config.fromScratch && start.config.profile == Profile::CORE)
     {
         adapted.normaliser = Normaliser::Fit(*data.dataset, data.training);
+    }
+    if (config.classificationWeight == 0)
+    {
+        adapted.normaliser =
+            Centred(start.normaliser, Normaliser::Fit(*data.dataset, data.training));
     }
     Trainer trainer(start.config, config, data, adapted.normaliser);
     trainer.StartFrom(adapted, CountClasses(data));

@@ -43,7 +43,10 @@ StoredModel ContinueStreaming(const StoredModel& start,
                               const TrainingData& data,
                               TrainingObserver& observer);
 
-/** As ContinueStreaming(), for the type LSTM_AUTOENCODER. */
+/**
+ * As ContinueStreaming(), for the type LSTM_AUTOENCODER. With a classification weight of 0, its
+ * inputs are centred on the healthy windows of the data, and it learns only to reconstruct them.
+ */
 StoredModel ContinueAutoencoder(const StoredModel& start,
                                 const TrainingConfig& config,
                                 const TrainingData& data,

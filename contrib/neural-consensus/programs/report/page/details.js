@@ -66,7 +66,8 @@ class Details {
       overlaps.length > 0 && `It overlaps ${overlaps.slice(0, 8).join(", ")}${overlaps.length > 8 ? " and more" : ""}.`,
     );
     const isOwn = (incident) => incident.detector === detector && incident.faults.includes(fault.number);
-    d3.groups(run.incidents.filter(isOwn), ({ title }) => title).slice(0, 2).forEach(([, [first]]) => tellWhy(this.place, first));
+    d3.groups(run.incidents.filter(isOwn), ({ title }) => title).slice(0, 2)
+      .forEach(([, [first]]) => tellWhy(this.place, first));
     const notices = Object.entries(suspected).filter(([, { observers }]) => observers > 0).map(([name, notice]) => {
       return [name, `${notice.noticed} of ${notice.observers}`, secondsInWords(notice.first_s), secondsInWords(notice.median_s)];
     });

@@ -13,8 +13,8 @@ function chartAround(place, incident, y, tickFormat, label) {
   const [start, end] = [incident.start, Math.min(incident.end, incident.shown[1])].map((time) => x(time / SECOND));
   svg.append("rect").attr("x", WHY.left).attr("y", top).attr("width", WHY.width - 10 - WHY.left).attr("height", bottom - top)
     .attr("fill", "#fff");
-  svg.append("rect").attr("x", Math.max(start, WHY.left)).attr("y", top).attr("width", Math.max(end - Math.max(start, WHY.left), 1))
-    .attr("height", bottom - top).attr("fill", "#fdf3dc");
+  svg.append("rect").attr("x", Math.max(start, WHY.left)).attr("y", top).attr("height", bottom - top)
+    .attr("width", Math.max(end - Math.max(start, WHY.left), 1)).attr("fill", "#fdf3dc");
   svg.append("g").attr("transform", `translate(0,${bottom})`).call(d3.axisBottom(x).ticks(4).tickFormat((time) => `${time} s`));
   svg.append("g").attr("transform", `translate(${WHY.left},0)`).call(d3.axisLeft(y).ticks(2).tickFormat(tickFormat));
   if (incident.known >= 0) {
@@ -34,7 +34,8 @@ function drawMeasurement(place, incident, { text, unit, usual, own, others }) {
   // Another server's trouble must not flatten the line that the chart is about.
   const most = Math.max(highest, Math.min(highestOther, 2 * highest - least)) || 1;
   const y = d3.scaleLinear().domain([least, most]).nice(3).clamp(true);
-  const { svg, draw } = chartAround(place, incident, y, (value) => `${+value.toPrecision(6)}${unit.length <= 2 ? ` ${unit}` : ""}`, text);
+  const tickFormat = (value) => `${+value.toPrecision(6)}${unit.length <= 2 ? ` ${unit}` : ""}`;
+  const { svg, draw } = chartAround(place, incident, y, tickFormat, text);
   if (usual[1] != null) {
     svg.append("rect").attr("class", "usual").attr("x", WHY.left).attr("width", WHY.width - 10 - WHY.left)
       .attr("y", y(usual[1]) - 1.5).attr("height", y(usual[0]) - y(usual[1]) + 3).attr("fill", WHY.usual);
