@@ -102,6 +102,7 @@ DocumentedSources()
         NC_SOURCE("/NodeList/*/$ns3::ClusterDiagnosis",
                   "Incident",
                   ClusterDiagnosis::IncidentCallback),
+        NC_SOURCE("/NodeList/*/$ns3::ClusterDiagnosis", "Score", ClusterDiagnosis::ScoreCallback),
         NC_SOURCE(injector, "FaultStart", FaultInjector::FaultCallback),
         NC_SOURCE(injector, "FaultEnd", FaultInjector::FaultCallback),
         NC_SOURCE("/NodeList/*/$ns3::NodeDisk", "Written", NodeDisk::WrittenCallback),

@@ -58,6 +58,14 @@ measurements:
     page: results/classes.md
     tables: {lockbox/defaults/tables.md: [lockbox]}
     files: {lockbox/defaults/confusion_matrix.png: images/confusion_matrix.png}
+  trust:
+    command: scripts/workflow.sh trust
+    minutes: 50
+    parts: [vitals.forecast, vitals.classifier]
+    reference: classes
+    page: results/trust.md
+    tables: {trust/confidence/tables.md: [faithfulness, confidence], trust/unseen/tables.md: [unseen]}
+    files: {trust/thresholds/thresholds.png: images/thresholds.png}
   real_networks:
     command: scripts/workflow.sh real_networks
     minutes: 65

@@ -136,14 +136,14 @@ TEST_F(TrainingPrograms, TheSameSeedTrainsTheSameBytesAndAnotherSeedDoesNot)
     EXPECT_NE(files.at("a.csv"), files.at("c.csv"));
 }
 
-TEST_F(TrainingPrograms, EvaluationWritesItsThreeFilesTheSameBytesEachTime)
+TEST_F(TrainingPrograms, EvaluationWritesItsFiveFilesTheSameBytesEachTime)
 {
     const std::string line = "evaluate-detector --model=" + Model() + " --data=" + Runs();
     const auto result = RunWell(line + " --out=" + (m_folder / "a"));
     RunWell(line + " --out=" + (m_folder / "b"));
     const auto files = ReadFolder(m_folder / "a");
     EXPECT_EQ(files, ReadFolder(m_folder / "b"));
-    ASSERT_EQ(files.size(), 3U);
+    ASSERT_EQ(files.size(), 5U);
     EXPECT_EQ(FirstLine(files.at("metrics.csv")),
               "scope,unit,class,precision,recall,f1,support_windows,episodes,thin");
 
