@@ -19,11 +19,11 @@ class Congestion(Runs):
         return [row for row in self.rows("run/congestion.csv") if row["cause"] == "queue"]
 
     def test_downloads_give_one_row_that_names_the_paths(self):
-        summary = self.simulate(*DUMBBELL, "--detector=neural", "--duration=5min", "--brief")
+        summary = self.simulate(*DUMBBELL, "--detector=alert-rules", "--duration=5min", "--brief")
         (incident,) = self.rows("run/incidents.csv")
         self.assertRegex(incident["diagnosis"], r"^paths between 1, 3 and 2, 4 slow \(\d+ times\)$")
         self.assertEqual((incident["congested"], incident["baseless"]), ("1", "0"))
-        self.assertEqual(summary["detectors"]["neural"]["diagnosis"]["congested_incidents"],
+        self.assertEqual(summary["detectors"]["alert-rules"]["diagnosis"]["congested_incidents"],
                          len(self.rows("run/incident-spells.csv")))
         self.assertEqual({(row["place"], row["target"]) for row in self.queues()},
                          {("the link from router 1 to router 2", "1>2/1>4/3>2/3>4")})
@@ -31,6 +31,11 @@ class Congestion(Runs):
         self.assertIn("Congestion: the link from router 1 to router 2", self.printed)
         for absent in "FALSE", "adapt", "heartbeats were":
             self.assertNotIn(absent, self.printed)
+
+    def test_the_cluster_network_passes_over_short_downloads(self):
+        self.simulate(*DUMBBELL, "--detector=neural", "--duration=5min")
+        self.assertGreater(len(self.queues()), 3)
+        self.assertEqual(self.rows("run/incidents.csv"), [])
 
     def test_downloads_move_no_leader_that_is_beside_its_client(self):
         summary = self.simulate(*DUMBBELL, "--act-on=neural", "--duration=150s", "--seed=11")
@@ -63,7 +68,7 @@ class Congestion(Runs):
 
     def test_two_congested_links_explain_the_link_of_a_server_with_few_observers(self):
         self.simulate(*DUMBBELL[:3], "--tcp-flows=0.4", "--watch=1", "--warm-up=1min", "--duration=1min",
-                      "--detector=neural")
+                      "--detector=neural:wrong-reports=100")
         blamed = [row for row in self.rows("run/incidents.csv") if row["cause"] == "link"]
         self.assertEqual({row["congested"] for row in blamed}, {"1"})
 

@@ -28,7 +28,7 @@ class Hold(Runs):
     def test_keys_hold_their_causes_back(self):
         for keys, told in [("hold=0s", [LINK, f"{LINK}, 2 times", CPU, *OTHERS]),
                            ("link-hold=6s", [LINK, CPU, *OTHERS]),
-                           ("hold=6s", [LINK, *OTHERS]),
+                           ("hold=9s", [LINK, *OTHERS]),
                            ("processor-hold=0s,hold=20s", [CPU, *OTHERS]),
                            ("disk-hold=20s", [LINK, f"{LINK}, 2 times", CPU, *OTHERS])]:
             with self.subTest(keys):
