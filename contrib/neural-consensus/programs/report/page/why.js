@@ -93,6 +93,6 @@ function tellWhy(parent, incident) {
     drawScore(place, incident, score);
   }
   if (confidence != null) {
-    place.append("p").text(`Confidence: ${Math.round(100 * confidence)} %.`);
+    place.append("p").text(`Confidence: ${Math.round(100 * confidence)} %, the share of incidents like this one that are right.`);
   }
 }
