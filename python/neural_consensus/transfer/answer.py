@@ -114,7 +114,7 @@ def on_scratch(result: Result, source: str, target: str) -> str:
     else:
         verdict = f"The test is too small to say what {scratch.lower()} needs {goal}"
     alarms = "incidents" if result.is_of_classifier else "false positives"
-    return (f"{verdict}: with {shown:g}, it {'gains' if result.is_of_classifier else 'saves'} "
+    return (f"{verdict}: with {shown:g}, it {'differs by' if result.is_of_classifier else 'saves'} "
             f"{gain_in_words(result, source, target, shown, SCRATCH_GAIN)}"
             f"{f', and has clearly more {alarms}' * result.is_noisier(source, target, shown)}.")
 
