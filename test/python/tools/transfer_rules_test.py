@@ -46,9 +46,11 @@ def result_of(scratch, incidents=(0, 0, 0), spread=0):
 class Answer(unittest.TestCase):
     def test_says_what_the_source_achieves_what_tuning_adds_and_what_scratch_needs(self):
         for scratch, incidents, words in [
-                ((40, 70, 80), (0, 0, 0), r"needs more than 5 and at most 15 .*: with 15, it differs by 0 points"),
+                ((40, 70, 80), (0, 0, 0),
+                 r"needs more than 5 and at most 15 .*: with 15, it differs by 0 points"),
                 ((75, 75, 80), (0, 0, 0), r"needs at most 5 minutes .* differs by \+5 points \(\+2 to \+8\)"),
-                ((40, 55, 60), (0, 0, 0), r"needs more than 60 minutes .*: with 60, it differs by -10 points"),
+                ((40, 55, 60), (0, 0, 0),
+                 r"needs more than 60 minutes .*: with 60, it differs by -10 points"),
                 ((40, 75, 80), (0, 2, 0), "needs more than 15 and at most 60 minutes"),
                 ((75, 75, 80), (2, 2, 2), "needs more than 60 minutes .* clearly more incidents")]:
             said = " ".join(" ".join(answer.terminal_lines(result_of(scratch, incidents), [])).split())
