@@ -160,7 +160,7 @@ class Stages(unittest.TestCase):
     def test_the_probe_finds_what_a_model_cannot_see(self):
         workshop, _ = self.plan("--runs=3", "--warm-up=20s", "--duration=2s")
         part = Classifier(workshop, {"lan": ["slow-disk:node={server}", "host-crash:node={server}"]})
-        (trial,) = part.judge(TEST, {"without host metrics": MODELS / "core.ncm"})
+        trial = part.judge(TEST, MODELS / "core.ncm")
         self.assertEqual(list(decisions.lost_kinds(trial.scores)),
                          ["the candidate diagnoses 0 of 3 slow-disk faults of the probe instead of 3"])
 
