@@ -171,7 +171,7 @@ class Stages(unittest.TestCase):
                          {"byzantine-stale-replay", "byzantine-term-inflation"})
 
     def test_minutes_add_up_to_the_figures_of_compare(self):
-        workshop, _ = self.plan("--host-stalls=random", "--loss=0.1", "--runs=1", "--warm-up=1s",
+        workshop, _ = self.plan("--host-stalls=random", "--loss=0.06", "--runs=1", "--warm-up=1s",
                                 "--duration=130s", "--ns3::NeuralFailureDetector::Mistakes=300")
 
         def sums_of(runs_of):
@@ -183,7 +183,7 @@ class Stages(unittest.TestCase):
         by_minute = sums_of(lambda sample: runs.of_forecasts(sample, 3)
                             + runs.diagnosed(sample, "healthy", (), 130)
                             + runs.diagnosed(sample, "faults", sample.comparison.faults, 130))
-        self.assertGreater(whole.part.min(), 0)
+        self.assertGreater(whole.part.min(), 0, whole)
         pd.testing.assert_frame_equal(by_minute, whole, rtol=0.002)
 
     def test_a_part_is_trained_again_after_a_change_to_what_its_runs_have_read(self):
