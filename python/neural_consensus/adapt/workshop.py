@@ -37,6 +37,7 @@ TEST = Stage("test", 900_000, (0.75, 1))
 STRETCH_OPTIONS = ("stretch", "stalls-stretch")  # cut a recorded network, and files of pauses
 NO_CLASSES = ",classes=0"  # a key of the detector, which saves time and leaves its traffic as it is
 BY_FORECAST = ",suspect-by=forecast"  # likewise, which keeps a model in Python from raising suspicions
+REHEARSAL_CACHE = "neural-consensus/rehearsal/"  # in the paths of adapt-detector's own runs
 MOST_PAIR_MINUTES = 1200  # of features on each network, which take 0.9 GB
 
 
@@ -129,6 +130,11 @@ class Workshop:
         remove(job for job in jobs if job not in spared)
         return models
 
+    def _is_lasting(self, file: str) -> bool:
+        """Runs come and go. Those to rehearse follow from the programs, and a training may just have made
+        them."""
+        return REHEARSAL_CACHE not in file and not Path(file).is_relative_to(self.runner.folder)
+
     def _train(self, model: Path, recipe: Recipe, data: Sequence[str], more: Sequence[str],
                jobs: Sequence[Job]) -> None:
         """A folder of the model's name records what the training has used. In place of the data, which are
@@ -138,8 +144,7 @@ class Workshop:
         model.unlink(missing_ok=True)
         trained = place / f"model{recipe.suffix}"
         recipe.train(trained, data, more, used_files.begin(place))
-        states = {name: state for name, state in used_files.states_in(place).items()
-                  if not Path(name).is_relative_to(self.runner.folder)}
+        states = used_files.states_in(place, self._is_lasting)
         for job in reversed(jobs):  # the oldest state of a file counts
             states |= used_files.states_in(job.place)
         used_files.keep(place, states)

@@ -9,6 +9,7 @@ import json
 import os
 import shutil
 import stat
+from collections.abc import Callable
 from pathlib import Path
 
 from neural_consensus.sweep.plan import digest_of
@@ -51,12 +52,13 @@ def begin(place: Path) -> dict[str, str]:
     return os.environ | {VARIABLE: str(place.absolute() / LIST)}
 
 
-def states_in(place: Path) -> States:
-    """As they were during the run."""
+def states_in(place: Path, counts: Callable[[str], bool] | None = None) -> States:
+    """As they were during the run. Until they are kept, `counts` can choose among the files."""
     if not (place / STARTED).exists():
         return json.loads((place / RECORD).read_bytes())
     started = (place / STARTED).stat().st_mtime_ns
-    states = {name: state_of(name) for name in sorted(listed_in(place))}  # first, or a change may slip by
+    names = sorted(filter(counts, listed_in(place)))
+    states = {name: state_of(name) for name in names}  # first, or a change may slip by
     return {name: CHANGED if has_changed(Path(name), started) else state for name, state in states.items()}
 
 

@@ -11,6 +11,7 @@ import tempfile
 import unittest
 import warnings
 from pathlib import Path
+from unittest import mock
 
 import numpy as np
 import pandas as pd
@@ -194,6 +195,7 @@ class Commands(unittest.TestCase):
         self.assertRaises(AssertionError, self.assert_original, "mine.ncm")
 
     def test_short_runs_change_nothing_and_are_not_made_twice(self):
+        self.enterContext(mock.patch.dict(os.environ, XDG_CACHE_HOME=str(self.place / "empty")))
         line = ("adapt --host-stalls=random --nodes=3 --minutes=2 --runs=1 --warm-up=5s --duration=30s "
                 "--out=mine.ncm")
         said = self.call(line)
