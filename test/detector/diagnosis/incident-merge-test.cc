@@ -412,6 +412,18 @@ TEST(IncidentMerge, AShortSilenceIsPartOfTheSlownessThatExplainsIt)
     EXPECT_EQ(cut(SLOW_LINK, 15), cut(SLOW_DISK, 15));
 }
 
+TEST(IncidentMerge, SlownessThatBeginsWithACutDoesNotHideIt)
+{
+    const Lines events = Timeline()
+                             .CutPaths({10, 11.5, "3", "1"})
+                             .Report({10, 13, "3", "245"}, SLOW_LINK)
+                             .Report({10.8, 11.5, "3", "1"}, MISSING)
+                             .Events();
+    ASSERT_GE(events.size(), 2U);
+    EXPECT_TRUE(events[0].ends_with("opened 3 slow: link")) << events[0];
+    EXPECT_TRUE(events[1].ends_with("opened 1 does not hear 3")) << events[1];
+}
+
 TEST(IncidentMerge, ASlowLinkThatComesBackKeepsItsNumber)
 {
     EXPECT_EQ(

@@ -25,6 +25,11 @@ class Places(Diagnosing):
                 self.assertEqual(self.diagnoses("--warm-up=1min", "--duration=30s", f"--fault={fault}"),
                                  ["paths between 1, 2 and 3, 4, 5 slow"])
 
+    def test_a_link_has_to_stay_slow_for_a_second(self):
+        faults = (f"--fault=slow-link@{when}:cut={link},delay=150ms"
+                  for when, link in (("5s+1.3s", "1-2"), ("15s+3s", "3-4")))
+        self.assertEqual(self.diagnoses("--warm-up=1min", "--duration=20s", *faults), ["link 3-4 slow"])
+
     def test_a_lossy_follower_is_named_and_not_its_busy_leader(self):
         self.assertEqual(
             self.diagnoses("--topology=star", "--link-rate=20Mbps", "--link-delay=2ms", "--nodes=3",

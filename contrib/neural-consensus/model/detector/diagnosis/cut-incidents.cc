@@ -132,8 +132,11 @@ CutIncidents::Tell(const ClusterView& view, IncidentBook& book, Outage& outage)
     {
         return;
     }
-    // Heavy loss has longer gaps, and its own incident tells that.
-    const auto isLossy = [&book](Path path) { return book.CallsSlow(path); };
+    // Heavy loss has longer gaps, and its own incident tells that. But a cut of a second can make
+    // its paths seem slow, too, so only an earlier incident explains that one.
+    const bool isBrief = cut.span.Length() < view.GetContacts().SettlingTime();
+    const Nanos since = isBrief ? view.Now() : cut.span.start;
+    const auto isLossy = [&](Path path) { return book.CallsSlow(path, since); };
     if (!book.IsOpen(incident) && cut.span.Length() < LONGEST_BREAK &&
         std::ranges::all_of(incident.paths, isLossy))
     {

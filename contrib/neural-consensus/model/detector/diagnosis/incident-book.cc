@@ -95,13 +95,15 @@ IncidentBook::Blames(uint32_t server, FailureCause cause) const
 }
 
 bool
-IncidentBook::CallsSlow(Path path) const
+IncidentBook::CallsSlow(Path path, Nanos since) const
 {
-    return Blames(path.from, FailureCause::LINK) || Blames(path.to, FailureCause::LINK) ||
-           std::ranges::any_of(m_open, [&](uint32_t number) {
-               const Incident& open = m_entries.at(number - 1).incident;
-               return open.failureClass == FailureClass::SLOW && open.paths.contains(path);
-           });
+    return std::ranges::any_of(m_open, [&](uint32_t number) {
+        const Incident& open = m_entries.at(number - 1).incident;
+        const bool isOfEnd = open.cause == FailureCause::LINK &&
+                             (open.server == path.from || open.server == path.to);
+        return HasCause(open.failureClass) && open.lastStart <= since &&
+               (isOfEnd || open.paths.contains(path));
+    });
 }
 
 std::vector<Incident>

@@ -27,8 +27,11 @@ class IncidentBook
     bool IsOpen(const Incident& incident) const;
     /** @return whether an open incident blames this cause for a slow or failing server */
     bool Blames(uint32_t server, FailureCause cause) const;
-    /** @return whether an open incident calls the path slow, or the link of one of its ends */
-    bool CallsSlow(Path path) const;
+    /**
+     * @return whether an open incident has called the path slow, or the link of one of its ends,
+     * since that time or longer
+     */
+    bool CallsSlow(Path path, Nanos since) const;
     /** @return by their numbers */
     std::vector<Incident> OpenIncidents() const;
     /** @return the events since the last call, in their order */

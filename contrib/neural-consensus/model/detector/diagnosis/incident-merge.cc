@@ -10,7 +10,8 @@
  *   So does a lie without a proof, if there is such a network.
  * - Any other report needs half of the running observers, and at least two if two are running. It
  *   has to stand for 0.4 s. One observer suffices for a cut, and after 2 s for a lie.
- * - A silence of under 2 s is not told while an incident of slowness explains it.
+ * - A silence of under 2 s is not told while an incident of slowness explains it. From 1 s on,
+ *   silent paths need one that is older than their silence.
  * - A restart needs no report. A silence of all servers needs none either, since no observer is
  *   left.
  * - Missing votes need no report either, and one validator that lacks them suffices. They are not

@@ -25,7 +25,8 @@ constexpr float BENEFIT_OF_DOUBT = 3;
 constexpr float BENEFIT_BESIDE_LIAR = 6;
 /** Many servers recover at the last moment, so these odds stay low even before a crash. */
 constexpr float ODDS_OF_WARNING = -2;
-constexpr std::size_t STEPS_TO_RESCORE = 5;
+/** A second, over which an explanation scores again and a link has to stay slow. */
+constexpr std::size_t REMEMBERED_STEPS = 5;
 
 ClusterNetwork::ServerOdds
 Corroborated(ClusterNetwork::ServerOdds odds, std::vector<ClusterNetwork::ServerOdds> alone)
@@ -48,7 +49,7 @@ Corroborated(ClusterNetwork::ServerOdds odds, std::vector<ClusterNetwork::Server
 LearnedOdds::LearnedOdds(ClusterNetwork network, Nanos tick)
     : m_network(std::move(network)),
       m_tick(tick),
-      m_past(STEPS_TO_RESCORE)
+      m_past(REMEMBERED_STEPS)
 {
 }
 
@@ -77,11 +78,25 @@ LearnedOdds::Step(const ClusterView& view)
     m_steps += rows.empty() ? 0 : 1;
     m_past.push_back({m_network.GetStates(), std::move(rows)});
     m_odds = Judge(m_network, m_past.back().rows);
+    m_past.back().links = m_odds.links;
+    for (auto& [link, odds] : m_odds.links)
+    {
+        odds = LowestOddsOf(link);
+    }
     if (m_steps <= CLUSTER_FIRST_STEPS)
     {
         m_odds = {{}, {}, true};
     }
     return m_odds;
+}
+
+float
+LearnedOdds::LowestOddsOf(Link link) const
+{
+    return std::ranges::min(m_past | std::views::transform([link](const PastStep& step) {
+                                const auto found = step.links.find(link);
+                                return found == step.links.end() ? -CERTAIN_ODDS : found->second;
+                            }));
 }
 
 std::vector<float>

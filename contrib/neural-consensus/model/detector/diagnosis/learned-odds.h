@@ -17,6 +17,7 @@ namespace ns3::neural
  *
  * If three or more observers watch a server, its odds cannot rise far above those that the second
  * most alarming of their rows gives alone. So one faulty observer cannot open an incident about it.
+ * A link has no such second opinion, so it gets its lowest odds of the last second.
  * The features hide what most disks share, so the DiskAlarm of most observers counts as certain.
  */
 class LearnedOdds
@@ -50,9 +51,11 @@ class LearnedOdds
     {
         ClusterNetwork::States before;
         Rows rows;
+        std::map<Link, float> links{}; //!< their odds at this step
     };
 
     static ClusterOdds Judge(ClusterNetwork& network, const Rows& rows);
+    float LowestOddsOf(Link link) const;
 
     ClusterNetwork m_network;
     Nanos m_tick;

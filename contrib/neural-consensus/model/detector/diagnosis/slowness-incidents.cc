@@ -66,6 +66,21 @@ DoubtByPeer(const ClusterView& view, const IncidentBook& book, uint32_t server, 
     return cause == FailureCause::LINK && isHalf ? DOUBT : 0;
 }
 
+/**
+ * On a real host, a process that waits for the processor also measures long writes. So a model that
+ * weighs both causes at once has to be certain of the disk.
+ */
+bool
+IsExplainedByProcessor(const ClusterOdds& odds,
+                       const IncidentBook& book,
+                       uint32_t server,
+                       FailureCause cause)
+{
+    const std::map<FailureCause, float>& slow = odds.servers.at(server).slow;
+    return cause == FailureCause::DISK && slow.at(cause) < CERTAIN_ODDS &&
+           slow.contains(FailureCause::PROCESSOR) && book.Blames(server, FailureCause::PROCESSOR);
+}
+
 } // namespace
 
 struct SlownessIncidents::Moment
@@ -146,7 +161,8 @@ SlownessIncidents::StepServer(const Moment& moment, uint32_t server, FailureCaus
     Incident& slowness = m_ofServers[{server, {FailureClass::SLOW, cause}}];
     const bool isSlow = book.IsOpen(slowness)
                             ? threshold.Holds(odds)
-                            : threshold.Opens(odds - DoubtByPeer(view, book, server, cause));
+                            : threshold.Opens(odds - DoubtByPeer(view, book, server, cause)) &&
+                                  !IsExplainedByProcessor(all, book, server, cause);
     if (isSlow && isFailing && !view.IsAbsent(server) && book.IsOpen(slowness))
     {
         book.Close(view.Now(), slowness);
