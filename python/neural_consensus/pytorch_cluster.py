@@ -46,6 +46,7 @@ class ClusterNetwork(nn.Module):
         context = self.cluster(mean_and_maximum(servers, takes_part, 1))
         states = self.gru((servers + context[:, None]).relu())[0]
         ends = self.link_ends(states)
-        links = self.link_rows(encoded + encoded.transpose(1, 2)) + ends[:, None] + ends[:, :, None]
+        both = (encoded + encoded.transpose(1, 2)) * 2 / (seen + seen.transpose(1, 2)).clamp(min=1)
+        links = self.link_rows(both) + ends[:, None] + ends[:, :, None]
         return {"servers": self.outputs(self.head(states).relu()),
                 "links": self.link_output(links.relu())[..., 0], "alone": self.alone(encoded)}

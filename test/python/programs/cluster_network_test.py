@@ -30,6 +30,10 @@ class Places(Diagnosing):
                   for when, link in (("5s+1.3s", "1-2"), ("15s+3s", "3-4")))
         self.assertEqual(self.diagnoses("--warm-up=1min", "--duration=20s", *faults), ["link 3-4 slow"])
 
+    def test_a_slow_link_is_found_if_only_one_end_watches_it(self):
+        self.assertEqual(self.diagnoses("--watch=1", "--warm-up=1min", "--duration=20s",
+                                        "--fault=slow-link@10s+10s:cut=1-2,delay=100ms"), ["link 1-2 slow"])
+
     def test_a_lossy_follower_is_named_and_not_its_busy_leader(self):
         self.assertEqual(
             self.diagnoses("--topology=star", "--link-rate=20Mbps", "--link-delay=2ms", "--nodes=3",

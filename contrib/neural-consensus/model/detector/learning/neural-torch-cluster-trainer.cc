@@ -144,8 +144,11 @@ class ClusterModule : public torch::nn::Module
         states = last[0].detach();
         const torch::Tensor after = each.transpose(0, 1).contiguous();
 
-        const torch::Tensor links = m_linkRows(Gathered(rows, batch.pairsOfLink).sum(1)) +
-                                    Gathered(m_linkEnds(after), batch.endsOfLink).sum(1);
+        const torch::Tensor rowsOfLink = Gathered(batch.isPresent, batch.pairsOfLink).sum(1);
+        const torch::Tensor both =
+            Gathered(rows, batch.pairsOfLink).sum(1) * (2 / rowsOfLink.clamp_min(1));
+        const torch::Tensor links =
+            m_linkRows(both) + Gathered(m_linkEnds(after), batch.endsOfLink).sum(1);
         return {m_outputs(m_head(after).relu_()), m_linkOutput(links.relu()), m_alone(rows)};
     }
 
