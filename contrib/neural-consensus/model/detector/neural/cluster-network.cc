@@ -112,7 +112,8 @@ ClusterNetwork::Step(const std::vector<Row>& rows)
         return servers.at(id);
     };
     Odds odds;
-    std::map<std::pair<uint32_t, uint32_t>, std::pair<Values, Values>> links; // their two rows
+    std::map<std::pair<uint32_t, uint32_t>, Values> links;
+    std::map<std::pair<uint32_t, uint32_t>, int> rowsOfLinks;
     Values features(m_normaliser.Mean().size());
     Values layer;
     for (const auto& [pair, raw] : rows)
@@ -122,9 +123,9 @@ ClusterNetwork::Step(const std::vector<Row>& rows)
         Rectify(layer);
         serverOf(pair.peer).about.Add(layer);
         serverOf(pair.observer).own.Add(layer);
-        // The only row of a link, as with --watch, stands for both.
         const auto link = std::minmax(pair.peer, pair.observer);
-        links.try_emplace(link, layer, Values()).first->second.second = layer;
+        AddTo(links[link], layer);
+        ++rowsOfLinks[link];
         odds.alone[pair.peer].push_back(OddsOf(m_alone, layer));
     }
 
@@ -159,10 +160,13 @@ ClusterNetwork::Step(const std::vector<Row>& rows)
     }
 
     Values output;
-    for (auto& [link, both] : links)
+    for (auto& [link, encoded] : links)
     {
-        AddTo(both.first, both.second);
-        m_linkRows.Run(both.first.data(), layer);
+        if (rowsOfLinks.at(link) == 1) // as with --watch; that row stands for both
+        {
+            AddTo(encoded, encoded);
+        }
+        m_linkRows.Run(encoded.data(), layer);
         AddTo(layer, servers.at(link.first).asEnd);
         AddTo(layer, servers.at(link.second).asEnd);
         Rectify(layer);
