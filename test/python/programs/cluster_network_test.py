@@ -70,6 +70,15 @@ class InPyTorch(Diagnosing):
         self.assertEqual((set(servers), set(outputs)), ({1}, {data.CAUSES.index("disk")}))
         self.assertAlmostEqual(run.time_s[::2][5 + steps[0]], float(incident["opened_s"]), delta=0.35)
 
+    def test_the_module_gives_a_link_with_one_watcher_the_score_of_the_run(self):
+        self.diagnoses(*RECORDED, "--watch=1", "--warm-up=1min", "--duration=20s",
+                       "--fault=slow-link@10s+10s:cut=1-2,delay=100ms")
+        network = pytorch.load("neural")
+        (run,) = data.load(self.place / "run", features=network.features, clusters=True)
+        scores = network.cluster(run.rows[::2], run.is_seen[::2])["links"][:, 0, 1].sigmoid().detach()
+        told = [float(row["score"]) for row in self.rows("run/cluster-scores.csv") if row["target"] == "1-2"]
+        self.assertAlmostEqual(float(scores.unfold(0, 5, 1).amin(1).max()), max(told), delta=0.01)
+
     def test_the_saved_weights_decide(self):
         network = pytorch.load("neural")
         network.cluster.outputs.bias.data[data.CAUSES.index("disk")] -= 100
