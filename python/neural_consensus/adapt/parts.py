@@ -17,7 +17,7 @@ from neural_consensus.adapt.device import Device
 from neural_consensus.adapt.python_file import is_python
 from neural_consensus.adapt.python_model import PythonRecipe
 from neural_consensus.adapt.recipes import Recipe
-from neural_consensus.adapt.workshop import CHOICE, NO_CLASSES, TEST, Stage, Workshop
+from neural_consensus.adapt.workshop import CHOICE, NO_CLASSES, TEST, Stage, Training, Workshop
 from neural_consensus.compare.runs import Run, Sample
 from neural_consensus.sweep.runner import Job
 
@@ -93,27 +93,27 @@ class Classifier(Part):
         return self.workshop.training_samples(sizes.duration_s, min(sizes.warm_up_s, runs.FEATURE_MEMORY_S),
                                               multiple=runs.RUNS_OF_A_ROUND)
 
-    def training_jobs(self, has_faults: bool = True) -> list[Job]:
-        return [self.workshop.job_of(sample, *sample.observations,
+    def training_by(self, recipe: Recipe, has_faults: bool = True) -> Training:
+        jobs = [self.workshop.job_of(sample, *sample.observations,
                                      *(runs.faults_to_train_on(sample) if has_faults else ()))
                 for sample in self.training_samples()]
+        return Training(recipe, [f"--data={job.place}" for job in jobs], jobs)
 
-    def train_on(self, jobs: Sequence[Job], ways: Sequence[Recipe], spared: Sequence[Job] = ()) -> list[Path]:
-        return self.workshop.trained(self.name, ways, [f"--data={job.place}" for job in jobs], jobs, spared)
+    def training_of(self, start: Path | None) -> Training:
+        return self.training_by(self.recipe_of(start))
+
+    def training_without_labels(self, start: Path) -> Training:
+        """On as many minutes, of which it knows only that they are healthy."""
+        return self.training_by(recipes.tuned_classifier(start, "healthy", (), self.device), has_faults=False)
 
     def train(self, *starts: Path | None) -> list[Path]:
-        return self.train_on(self.training_jobs(), list(map(self.recipe_of, starts)))
+        return self.workshop.trained(self.name, list(map(self.training_of, starts)))
 
-    def train_source(self) -> tuple[Path, list[Job]]:
+    def train_source(self) -> tuple[Path, Sequence[Job]]:
         """A model from scratch, and some of its runs, which stay for its rehearsals."""
-        jobs = self.training_jobs()
-        spared = jobs[:runs.RUNS_OF_A_ROUND]
-        return self.train_on(jobs, [self.recipe_of(None)], spared)[0], spared
-
-    def train_without_labels(self, start: Path) -> Path:
-        """On as many minutes, of which it knows only that they are healthy."""
-        recipe = recipes.tuned_classifier(start, "healthy", (), self.device)
-        return self.train_on(self.training_jobs(has_faults=False), [recipe])[0]
+        training = self.training_of(None)
+        spared = training.jobs[:runs.RUNS_OF_A_ROUND]
+        return self.workshop.trained(self.name, [training], spared)[0], spared
 
     def scores(self, stage: Stage, models: Models) -> pd.DataFrame:
         def runs_of(sample: Sample) -> list[Run]:
@@ -140,8 +140,8 @@ class Forecast(Part):
         workshop = self.workshop
         jobs = [workshop.job_of(sample, "--heartbeat-trace")
                 for sample in workshop.training_samples(HEALTHY_RUN_S, warm_up_s=0)]
-        return workshop.trained(self.name, list(map(self.recipe_of, starts)),
-                                [f"--recording={job.place}/heartbeats.csv" for job in jobs], jobs)
+        data = [f"--recording={job.place}/heartbeats.csv" for job in jobs]
+        return workshop.trained(self.name, [Training(self.recipe_of(start), data, jobs) for start in starts])
 
     def scores(self, stage: Stage, models: Models) -> pd.DataFrame:
         def runs_of(sample: Sample) -> list[Run]:

@@ -14,7 +14,7 @@ import pandas as pd
 from neural_consensus.adapt import decisions, lone_observer
 from neural_consensus.adapt.decisions import Decision
 from neural_consensus.adapt.parts import Forecast, Models
-from neural_consensus.adapt.workshop import CHOICE, TRAINING, Stage
+from neural_consensus.adapt.workshop import CHOICE, TRAINING, Stage, Training
 from neural_consensus.compare.scoring.forecasts import replayed
 from neural_consensus.compare.scoring.score import Score
 from neural_consensus.messages import refusing
@@ -87,7 +87,8 @@ class RecordedForecast(Forecast):
     def train(self, *starts: Path | None) -> list[Path]:
         path = self.workshop.runner.folder / "training.csv"
         self.first_half[self.minutes_before < self.minutes].to_csv(path, index=False, float_format="%.9f")
-        models = self.workshop.trained(self.name, list(map(self.recipe_of, starts)), [f"--recording={path}"])
+        trainings = [Training(self.recipe_of(start), [f"--recording={path}"]) for start in starts]
+        models = self.workshop.trained(self.name, trainings)
         path.unlink()
         return models
 

@@ -41,6 +41,14 @@ REHEARSAL_CACHE = "neural-consensus/rehearsal/"  # in the paths of adapt-detecto
 MOST_PAIR_MINUTES = 1200  # of features on each network, which take 0.9 GB
 
 
+class Training(NamedTuple):
+    """Of one model."""
+
+    recipe: Recipe
+    data: Sequence[str]  # the options that name them
+    jobs: Sequence[Job] = ()  # the runs that make them
+
+
 def remove(jobs: Iterable[Job]) -> None:
     for job in jobs:
         shutil.rmtree(job.place, ignore_errors=True)
@@ -76,6 +84,10 @@ class Workshop:
         needs no time to load the model's libraries."""
         return "neural:suspect-by=forecast" if is_python(self.original) else self.text_of(self.original)
 
+    @property
+    def seed_option(self) -> str:
+        return f"--seed={self.comparison.seeds.start}"
+
     def text_of(self, model: Path) -> str:
         return f"{self.detector}:model={model}" + BY_FORECAST * is_python(model)
 
@@ -104,30 +116,32 @@ class Workshop:
         return Job(f"{sample.case.name}, seed {sample.seed}", options, place,
                    [sys.executable, "-m", "neural_consensus.adapt.keep", pairs])
 
-    def trained(self, part: str, recipes: Sequence[Recipe], data: Sequence[str],
-                jobs: Sequence[Job] = (), spared: Sequence[Job] = ()) -> list[Path]:
-        """A model for each recipe. `data` has the options that name the data, and `jobs` the runs that make
-        them. Their large files go afterwards, unless they are `spared`."""
-        label, seed = self.label_of(part), f"--seed={self.comparison.seeds.start}"
-        models = []
-        for recipe in recipes:
-            # The files of runs come and go, so their places stand for them.
-            files = [f"--model={recipe.start}", *([] if jobs else data)]
-            words = [recipe.trainer, recipe.device.name, seed, *recipe.options, *data]
-            key = self.runner.place_of(files, " ".join(words)).name
-            models.append(self.runner.folder / "models" / f"{part}-{key}{recipe.suffix}")
-        missing = {model: recipe for model, recipe in zip(models, recipes)
+    def file_of(self, part: str, training: Training) -> Path:
+        recipe, data, jobs = training
+        # The files of runs come and go, so their places stand for them.
+        files = [f"--model={recipe.start}", *([] if jobs else data)]
+        words = [recipe.trainer, recipe.device.name, self.seed_option, *recipe.options, *data]
+        key = self.runner.place_of(files, " ".join(words)).name
+        return self.runner.folder / "models" / f"{part}-{key}{recipe.suffix}"
+
+    def trained(self, part: str, trainings: Sequence[Training], spared: Sequence[Job] = ()) -> list[Path]:
+        """Their models, trained side by side. The large files of their runs go afterwards, unless these are
+        `spared`."""
+        label = self.label_of(part)
+        models = [self.file_of(part, training) for training in trainings]
+        missing = {model: training for model, training in zip(models, trainings)
                    if not (model.exists() and self.runner.may_reuse(model.with_suffix("")))}
         if missing:
-            needed = [*jobs, *(job for recipe in missing.values() for job in recipe.rehearsed)]
-            if needed and self.runner.complete(f"{label}, training data", needed):
+            needed = {job.place: job for recipe, _, jobs in missing.values()
+                      for job in (*jobs, *recipe.rehearsed)}
+            if needed and self.runner.complete(f"{label}, training data", list(needed.values())):
                 sys.exit(1)
             say(f"{label}: training")
-            more = [seed] if sys.stderr.isatty() and len(missing) == 1 else [seed, "--quiet"]
+            more = [self.seed_option] + ["--quiet"] * (len(missing) > 1 or not sys.stderr.isatty())
             with ThreadPoolExecutor(self.runner.threads) as pool:
-                done = pool.map(lambda model: self._train(model, missing[model], data, more, jobs), missing)
+                done = pool.map(lambda model: self._train(model, missing[model], more), missing)
                 show(f"{label}, training", (f"{n} of {len(missing)} steps" for n, _ in enumerate(done, 1)))
-        remove(job for job in jobs if job not in spared)
+        remove(job for training in trainings for job in training.jobs if job not in spared)
         return models
 
     def _is_lasting(self, file: str) -> bool:
@@ -135,10 +149,10 @@ class Workshop:
         them."""
         return REHEARSAL_CACHE not in file and not Path(file).is_relative_to(self.runner.folder)
 
-    def _train(self, model: Path, recipe: Recipe, data: Sequence[str], more: Sequence[str],
-               jobs: Sequence[Job]) -> None:
+    def _train(self, model: Path, training: Training, more: Sequence[str]) -> None:
         """A folder of the model's name records what the training has used. In place of the data, which are
         removed, it has what their runs have used."""
+        recipe, data, jobs = training
         place = model.with_suffix("")
         model.parent.mkdir(exist_ok=True)
         model.unlink(missing_ok=True)

@@ -98,12 +98,12 @@ class Experiment:
     def tuned(self, part: Network, sources: Mapping[str, Source]) -> dict[str, Path]:
         """All sources and the model from scratch, after the minutes of this part."""
         files = {name: source.file for name, source in sources.items() if name != UNLABELLED}
-        if isinstance(part, Classifier):
-            part = replace(part, rehearsals=dict(each for each in sources.values() if each.rehearsed))
-        models = dict(zip([*files, SCRATCH], part.train(*files.values(), None)))
-        if isinstance(part, Classifier) and UNLABELLED in sources:
-            models[UNLABELLED] = part.train_without_labels(sources[UNLABELLED].file)
-        return models
+        if isinstance(part, Forecast):
+            return dict(zip([*files, SCRATCH], part.train(*files.values(), None)))
+        part = replace(part, rehearsals=dict(each for each in sources.values() if each.rehearsed))
+        trainings = {UNLABELLED: part.training_without_labels(sources[UNLABELLED].file)}
+        trainings |= {name: part.training_of(start) for name, start in (*files.items(), (SCRATCH, None))}
+        return dict(zip(trainings, part.workshop.trained(part.name, list(trainings.values()))))
 
     def scores_on(self, target: str, run: int, sources: Mapping[str, Source]) -> pd.DataFrame:
         """All models meet the same held-out runs."""

@@ -29,7 +29,7 @@ It writes to --out:
 A model in Python needs the methods fit(), save() and load() (doc/how-to/own-model.md).
 Of recordings and files of pauses, the first half trains and the last quarter tests. A classifier is tested
 for twice the --duration without faults, and for three times as long with random ones. The training data take
-up to 1 GB, and are removed as soon as they are used.
+up to 2 GB, and are removed as soon as they are used.
 With --slurm, replays and trainings on the processor stay on this machine.
 All other options are those of consensus-scenario, and apply to sources and targets alike. Complete steps are
 kept, so call it again after an interruption. Exit status: 0, 1 if runs failed, 2 for an error in the

@@ -17,7 +17,7 @@ from neural_consensus.adapt.changes import AFTER
 from neural_consensus.adapt.decisions import Decision
 from neural_consensus.adapt.parts import FORECAST, Classifier, Part
 from neural_consensus.adapt.recipes import Recipe
-from neural_consensus.adapt.workshop import CHOICE, TEST, TRAINING, Workshop
+from neural_consensus.adapt.workshop import CHOICE, TEST, TRAINING, Training, Workshop
 from neural_consensus.compare.comparison import Case
 from neural_consensus.training_faults import dense_faults
 
@@ -193,7 +193,7 @@ class Stages(unittest.TestCase):
         recipe, data = Recipe(workshop.original, QUICK), [f"--recording={job.place}/heartbeats.csv"]
         for pause_s, is_trained in [(0.3, True), (0.3, False), (0.9, True)]:
             Path("pauses.csv").write_text(f"start_s,pause_s\n1,{pause_s}\n5,0.3\n")
-            (model,) = workshop.trained(FORECAST, [recipe], data, [job])
+            (model,) = workshop.trained(FORECAST, [Training(recipe, data, [job])])
             self.assertEqual(model.read_bytes() != b"seen", is_trained)
             model.write_bytes(b"seen")
 

@@ -32,7 +32,7 @@ class Transfer(InFolder):
     def test_of_classifiers_from_a_network_and_from_python_resumes_and_keeps_no_data(self):
         Path("mine.py").write_text(MODEL_OF_THE_GUIDE)
         line = ("--quick --from=wan,mine.py --topology=lan --minutes=1 --warm-up=10s --duration=40s "
-                "--fault-weights=slow-disk:40 --format=svg")
+                "--fault-weights=slow-disk:40 --fault=slow-disk@2s+12s:node=2,factor=30 --format=svg")
         said, table = self.transfer(line)
         shares = table.loc["faults_named"].value
         self.assertEqual(list(shares.index), [("mine.py", 0), ("mine.py", 1), ("pretrained", 0),
