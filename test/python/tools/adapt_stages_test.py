@@ -111,8 +111,8 @@ class Stages(unittest.TestCase):
     def test_each_heartbeat_of_a_recording_serves_one_stage(self):
         _, forecast = self.plan("--recording=beats.csv", "--jobs=1")
 
-        def trained(_, part, recipes, data):
-            return list(pd.read_csv(data[0].removeprefix("--recording=")).seq)
+        def trained(_, part, trainings):
+            return list(pd.read_csv(trainings[0].data[0].removeprefix("--recording=")).seq)
 
         with mock.patch.object(Workshop, "trained", trained):
             self.assertEqual(forecast.train(None), list(range(1200)))
@@ -145,7 +145,8 @@ class Stages(unittest.TestCase):
         workshop, _ = self.plan("--quick", "--fault=pause@9s+2s", "--seed=2")
         with mock.patch.object(Workshop, "trained") as trained:
             Classifier(workshop).train(workshop.original)
-        faults = [[each for each in job.options if "fault" in each] for job in trained.call_args.args[3]]
+        (training,) = trained.call_args.args[1]
+        faults = [[each for each in job.options if "fault" in each] for job in training.jobs]
         with_faults = ["--fault=pause@9s+2s", *dense_faults()]
         self.assertEqual(faults, [with_faults, with_faults, []] * 2)
 
