@@ -12,11 +12,9 @@
 #include "model/detector/neural/scorer-factory.h"
 #include "programs/files/atomic-file.h"
 #include "programs/files/rehearsal-runs.h"
-#include "programs/options/allow-code.h"
-#include "programs/options/option-kinds.h"
+#include "programs/options/adapt-options.h"
 #include "programs/options/pass-progress.h"
 #include "programs/options/program.h"
-#include "programs/options/taken-files.h"
 #include "programs/options/training-progress.h"
 #include "programs/replay/recorded-samples.h"
 
@@ -42,152 +40,9 @@ using namespace ns3;
 using namespace ns3::neural;
 namespace po = boost::program_options;
 
-struct Options
-{
-    std::string config;
-    std::string model;
-    std::vector<std::string> data;
-    std::vector<std::string> heartbeats;
-    std::string known{"auto"};
-    std::string forecast;
-    std::string cluster;
-    std::string only;
-    std::vector<std::string> rehearsed;
-    std::vector<std::string> holds;
-    std::string split{"train"};
-    std::string out;
-    std::string card;
-    FineTuning::Settings tuning;
-    bool checksOnly{false};
-    bool showsRehearsal{false};
-    bool quiet{false};
-};
-
-/** @return the value of an option whose default follows from the data */
-template <typename Given, typename Value>
-po::typed_value<Given>*
-Into(Value& value, const char* name)
-{
-    return po::value<Given>()->value_name(name)->notifier([&value](const Given& given) {
-        if constexpr (std::is_same_v<Given, WholeNumber>)
-        {
-            value = given.value;
-        }
-        else
-        {
-            value = given;
-        }
-    });
-}
-
-po::options_description
-Describe(Options& options)
-{
-    po::options_description all(
-        "Usage: adapt-detector --model=FILE --recording=FILE|--data=DIR... --out=FILE "
-        "[option]...\n"
-        "Adapts a trained detector to another deployment, from recordings of it. It rehearses "
-        "other runs,\nso that the model does not forget, but only neural-consensus adapt checks "
-        "that it is better",
-        100);
-    FineTuning::Settings& tuning = options.tuning;
-    auto add = all.add_options();
-    add("help", "show this help and exit; --version shows the version");
-    add("config",
-        po::value(&options.config)->value_name("FILE"),
-        "INI file with any of these options; the command line overrides it");
-    add("allow-code", po::bool_switch(), ALLOW_CODE_HELP);
-    add("model",
-        po::value(&options.model)->value_name("FILE"),
-        "a model file, or neural or lstm for the pretrained ones");
-    add("forecast",
-        po::value(&options.forecast)->value_name("FILE"),
-        "a model file whose forecast replaces that of --model");
-    add("cluster",
-        po::value(&options.cluster)->value_name("FILE"),
-        "a model file whose cluster network replaces that of --model, or none to remove it");
-    add("hold",
-        po::value(&options.holds)->value_name("[CAUSE=]TIME"),
-        "how long slowness has to last until it is an incident, for all causes or for processor, "
-        "memory, disk, link or other; any number. New weights drop the holds of --model");
-    add("data",
-        po::value(&options.data)->value_name("DIR"),
-        "a run (observations.csv), a folder of runs, a shard of a corpus (.h5) or a folder with "
-        "shards; any number");
-    add("recording",
-        po::value(&options.heartbeats)->value_name("FILE"),
-        "a recording of heartbeats of healthy servers (doc/reference/files.md), any number: adapts "
-        "the forecast, which decides on suspicions; an hour works better than ten minutes");
-    add("known",
-        po::value(&options.known)->value_name("WHAT")->default_value(options.known),
-        "what is known about the data. labels: fine-tunes the model on labels.csv. healthy: it has "
-        "no faults; fine-tunes the model on that, calibrates the anomaly score, and raises the "
-        "threshold of each class that is still reported wrongly. nothing: estimates the frequency "
-        "of each class. auto needs labels: labels if these show a fault, otherwise healthy");
-    add("only",
-        po::value(&options.only)->value_name("PART"),
-        "classifier or cluster: train only this network on --data. With cluster and "
-        "--from-scratch, any model of the profile vitals gets a new cluster network");
-    add("rehearse",
-        po::value(&options.rehearsed)->value_name("DIR"),
-        "runs as for --data, any number, on which the model keeps its outputs: best those of its "
-        "own training, or none. By default, varied runs are simulated once, and kept in 300 MB of "
-        "~/.cache/neural-consensus or XDG_CACHE_HOME");
-    add("rehearsal-weight",
-        po::value(&tuning.rehearsalWeight)->value_name("X")->default_value(1),
-        "multiplies the weight of these runs, which falls as --data gets longer");
-    add("show-rehearsal",
-        po::bool_switch(&options.showsRehearsal),
-        "only print the folder of the default runs to rehearse, and simulate them if need be");
-    add("out", po::value(&options.out)->value_name("FILE"), "the model file to write");
-    add("card",
-        po::value(&options.card)->value_name("FILE"),
-        "Markdown to write: what was adapted, from what and how");
-    add("split",
-        po::value(&options.split)->value_name("NAME")->default_value(options.split),
-        "which runs of a corpus: train, validation or test");
-    add("episodes",
-        Into<WholeNumber>(tuning.episodes, "N"),
-        "with labels: train only the classifier, on this many episodes of each class, drawn at "
-        "random; by default on all");
-    add("epochs",
-        Into<WholeNumber>(tuning.epochs, "N"),
-        "1 to 100000; by default fewer as --data gets longer. The forecast takes 100 steps in each "
-        "of its 10");
-    add("freeze-encoder",
-        po::bool_switch(&tuning.freezeEncoder),
-        "train only the layers behind the encoder: the classifier, and the decoder if there is "
-        "one");
-    add("from-scratch",
-        po::bool_switch(&tuning.fromScratch),
-        "begin with random weights, without a rehearsal and a cluster network: the baseline of "
-        "transfer learning");
-    add("windows-per-epoch",
-        Into<WholeNumber>(tuning.windowsPerEpoch, "N"),
-        "of an lstm-autoencoder: windows drawn for an epoch at most, 1 to 100000000; by default "
-        "1000 for each minute of --data");
-    add("learning-rate",
-        Into<double>(tuning.learningRate, "X"),
-        "of the forecast (0.0003) and the classifier (0.001); the cluster network gets half of the "
-        "classifier's, or from scratch all of it (0.004)");
-    add("input-noise",
-        Into<double>(tuning.inputNoise, "X"),
-        "deviation of random offsets on the normalised features, 0 to 10; by default 0.2 for the "
-        "classifier, and 0.05 for the cluster network");
-    add("seed", Into<WholeNumber>(tuning.seed, "N"), "of the random sampling; by default 1");
-    add("device",
-        po::value(&tuning.device)->value_name("NAME")->default_value(tuning.device),
-        "where the classifier trains: cpu, or cuda for a GPU");
-    add("check",
-        po::bool_switch(&options.checksOnly),
-        "only check that this build can train a classifier on --device");
-    add("quiet", po::bool_switch(&options.quiet), "no progress");
-    return all;
-}
-
 /** @param done a sentence for each part that was adapted */
 void
-WriteCard(const Options& options, const std::vector<std::string>& done, std::ostream& out)
+WriteCard(const AdaptOptions& options, const std::vector<std::string>& done, std::ostream& out)
 {
     const Calibration calibration = ReadModelFile(options.out).calibration;
     out << "# `" << options.out << "`\n\nMade from `" << options.model
@@ -225,7 +80,7 @@ RequireForecast(const StoredModel& model, const std::string& path)
 
 /** Has the model learn from recordings when to suspect a peer. @return what was done */
 std::string
-AdaptToHeartbeats(const Options& options, StoredModel& model)
+AdaptToHeartbeats(const AdaptOptions& options, StoredModel& model)
 {
     constexpr std::size_t SAMPLES = 2000;
     constexpr std::size_t FEWEST = 1000;
@@ -258,7 +113,7 @@ AdaptToHeartbeats(const Options& options, StoredModel& model)
 
 /** Without `wantsLabels`, the runs of folders get those that they have. */
 void
-ForEachRun(const Options& options,
+ForEachRun(const AdaptOptions& options,
            const std::vector<std::string>& paths,
            Profile profile,
            std::optional<bool> wantsLabels,
@@ -283,7 +138,7 @@ ForEachRun(const Options& options,
 
 /** @return whether the labels show a fault, or else why they cannot be read */
 std::expected<bool, std::string>
-ShowsFaults(const Options& options)
+ShowsFaults(const AdaptOptions& options)
 {
     bool showsFaults = false;
     const auto look = [&showsFaults](const CorpusRun& run, bool /* hasLabels */) {
@@ -305,7 +160,7 @@ ShowsFaults(const Options& options)
 }
 
 Known
-WhatIsKnown(const Options& options)
+WhatIsKnown(const AdaptOptions& options)
 {
     if (options.known == "auto")
     {
@@ -330,7 +185,7 @@ WhatIsKnown(const Options& options)
 
 /** @return what was done */
 std::string
-ReplaceClusterNetwork(const Options& options, StoredModel& model)
+ReplaceClusterNetwork(const AdaptOptions& options, StoredModel& model)
 {
     if (options.cluster == "none")
     {
@@ -347,7 +202,7 @@ ReplaceClusterNetwork(const Options& options, StoredModel& model)
 }
 
 FineTuning::Settings
-SettingsOf(const Options& options, const StoredModel& model)
+SettingsOf(const AdaptOptions& options, const StoredModel& model)
 {
     FineTuning::Settings settings = options.tuning;
     const bool isOfCluster = options.only == "cluster";
@@ -373,7 +228,7 @@ SettingsOf(const Options& options, const StoredModel& model)
 }
 
 std::vector<std::string>
-RunsToRehearse(const Options& options, Known known)
+RunsToRehearse(const AdaptOptions& options, Known known)
 {
     const bool wantsNone = options.rehearsed == std::vector<std::string>{"none"};
     if (wantsNone && known == Known::HEALTHY)
@@ -392,7 +247,7 @@ RunsToRehearse(const Options& options, Known known)
 
 /** Has the model learn from --data, and writes it. @return what was done */
 std::vector<std::string>
-AdaptToRuns(const Options& options, const StoredModel& model, std::ostream& out)
+AdaptToRuns(const AdaptOptions& options, const StoredModel& model, std::ostream& out)
 {
     const FineTuning::Settings settings = SettingsOf(options, model);
     FineTuning tuning(model, settings);
@@ -444,25 +299,10 @@ AdaptToRuns(const Options& options, const StoredModel& model, std::ostream& out)
     return done;
 }
 
-void
-CheckOutputs(const Options& options)
-{
-    TakenFiles files;
-    files.Read({options.config});
-    files.Read(options.heartbeats);
-    files.Read(options.data, {".h5"});
-    files.Read(options.rehearsed, {".h5"});
-    files.Write("out", options.out);
-    // --out may update these.
-    files.Read(
-        {ModelFileIn(options.model), ModelFileIn(options.forecast), ModelFileIn(options.cluster)});
-    files.Write("card", options.card);
-}
-
 int
 AdaptDetector(int argc, char* argv[])
 {
-    Options options;
+    AdaptOptions options;
     const po::options_description described = Describe(options);
     if (ParseOptions(argc, argv, described).count("help"))
     {
@@ -482,36 +322,10 @@ AdaptDetector(int argc, char* argv[])
         std::cout << RehearsalRuns(WatchPass(options.quiet, "simulating runs to rehearse")) << '\n';
         return 0;
     }
-    RequireOption(!options.model.empty(), "model");
-    RequireOption(!options.data.empty() || !options.heartbeats.empty() ||
-                      !options.forecast.empty() || !options.holds.empty() ||
-                      !options.cluster.empty(),
-                  "data");
-    RequireOption(!options.out.empty(), "out");
-    if (!options.holds.empty() && !options.data.empty())
-    {
-        throw std::invalid_argument(
-            "--hold: expected no --data beside it, since holds belong to trained weights");
-    }
-    if (!options.only.empty() && options.only != "classifier" && options.only != "cluster")
-    {
-        throw std::invalid_argument("--only: expected classifier or cluster, not " + options.only);
-    }
-    const FineTuning::Settings& tuning = options.tuning;
-    if (!(tuning.rehearsalWeight > 0) ||
-        (!options.rehearsed.empty() && (tuning.fromScratch || options.data.empty())))
-    {
-        throw std::invalid_argument(
-            "--rehearse: expected --data, a --rehearsal-weight above 0, and no --from-scratch");
-    }
-    if (tuning.fromScratch && tuning.freezeEncoder)
-    {
-        throw std::invalid_argument("--freeze-encoder: expected no --from-scratch beside it");
-    }
-    CheckOutputs(options);
+    Validate(options);
 
     StoredModel model = ReadModelFile(ModelFileIn(options.model));
-    FineTuning(model, tuning).ClassifierTraining().Validate();
+    FineTuning(model, options.tuning).ClassifierTraining().Validate();
     AtomicFile out(options.out);
     std::vector<std::string> done;
     if (!options.forecast.empty())
