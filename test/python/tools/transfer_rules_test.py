@@ -141,9 +141,9 @@ class Plan(InFolder):
         experiment = self.experiment_of("--from=lan --topology=lan --minutes=5 --runs=2")
         steps = []
 
-        def trained(_, part, recipes, data, jobs, spared):
-            steps.append({option for job in jobs for option in job.options})
-            return [Path("trained.ncm")] * len(recipes)
+        def trained(_, part, trainings, spared=()):
+            steps.append({option for each in trainings for job in each.jobs for option in job.options})
+            return [Path("trained.ncm")] * len(trainings)
 
         def scores(part, stage, models):
             comparison = part.workshop.at(stage, 1)
@@ -153,7 +153,6 @@ class Plan(InFolder):
 
         with mock.patch.object(Workshop, "trained", trained), mock.patch.object(Classifier, "scores", scores):
             self.assertEqual(list(experiment.scores().seed), [0, 1])
-        del steps[2::4]  # the healthy minutes have the seeds of the labelled ones
         seeds = [option for step in steps for option in step if option.startswith("--RngRun")]
         self.assertEqual((len(seeds), len(set(seeds))), (14, 14))
         self.assertEqual(["--stretch=0.75:1" in step for step in steps], [False, False, True] * 2)
