@@ -20,13 +20,19 @@ class Rehearsal(Runs):
         self.assertEqual(done.returncode, status, done.stderr)
         return done.stdout + done.stderr
 
-    def recalls_after(self, *options):
-        """Of slow and crashed servers, after a fine-tuning on a run without any."""
+    def recalls_of(self, model, *names):
+        self.program("evaluate-detector", f"--model={model}", "--data=faults", "--out=scores")
+        classes = json.loads((self.place / "scores/evaluation.json").read_text())["all"]["window"]["classes"]
+        return [classes[name]["recall"] for name in names]
+
+    def tuned(self, *options):
         self.program("adapt-detector", "--quiet", "--model=neural", "--only=classifier", "--data=healthy",
                      "--out=mine.ncm", *options)
-        self.program("evaluate-detector", "--model=mine.ncm", "--data=faults", "--out=scores")
-        classes = json.loads((self.place / "scores/evaluation.json").read_text())["all"]["window"]["classes"]
-        return [classes[name]["recall"] for name in ("slow", "crashed")]
+        return "mine.ncm"
+
+    def recalls_after(self, *options):
+        """Of slow and crashed servers, after a fine-tuning on a run without any."""
+        return self.recalls_of(self.tuned(*options), "slow", "crashed")
 
     def test_healthy_runs_do_not_make_the_classifier_blind(self):
         self.simulate(*RECORDED, "--duration=40s", "--topology=internet", out="healthy")
@@ -34,6 +40,16 @@ class Rehearsal(Runs):
         self.simulate(*RECORDED, *FAULTS, "--seed=2", out="others")
         self.assertGreater(min(self.recalls_after("--known=healthy", "--rehearse=others", *HARD)), 0.7)
         self.assertLess(min(self.recalls_after("--known=healthy", "--rehearse=healthy", *HARD)), 0.3)
+
+    def test_the_outages_of_a_healthy_network_are_not_learnt_as_healthy(self):
+        cuts = [f"--fault=partition@{start}s+4s:node={1 + start % 3}" for start in range(2, 40, 7)]
+        self.simulate(*RECORDED, "--duration=40s", *cuts, out="healthy")
+        (self.place / "healthy/labels.csv").unlink()
+        self.simulate(*RECORDED, "--duration=20s", "--fault=partition@5s+8s:node=2", out="faults")
+        self.simulate(*RECORDED, *FAULTS, "--seed=2", out="others")
+        (before,) = self.recalls_of("neural", "partitioned")
+        (after,) = self.recalls_of(self.tuned("--known=healthy", "--rehearse=others"), "partitioned")
+        self.assertGreater(after, 0.9 * before)
 
     def test_the_default_runs_are_simulated_once_and_keep_the_diagnoses(self):
         self.simulate(*RECORDED, "--duration=20s", out="healthy")

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "fine-tuning.h"
 
+#include "long-silences.h"
 #include "model/detector/neural/cluster-network.h"
 #include "model/detector/neural/neural-backend.h"
 #include "window-scores.h"
@@ -74,6 +75,10 @@ FineTuning::AddTarget(CorpusRun run)
         const auto [first, last] =
             std::ranges::minmax(run.rows | std::views::transform(&CorpusRow::time));
         m_minutes += std::chrono::duration<double, std::ratio<60>>(last - first).count();
+    }
+    if (m_settings.known == Known::HEALTHY)
+    {
+        MarkLongSilences(run);
     }
     if (m_settings.tunesClassifier)
     {

@@ -62,6 +62,7 @@ AllHealthy(const CorpusRun& run)
         row.label = FailureClass::HEALTHY;
         row.identifiable.fill(true);
         row.weight = 1;
+        row.naturalSilence = from.naturalSilence;
         healthy.rows.push_back(row);
     }
     return healthy;
