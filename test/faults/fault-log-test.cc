@@ -16,10 +16,26 @@ TEST(FaultLog, WritesFaultsByStartWithTheEndsTheyHave)
     std::ostringstream out;
     WriteFaults(out, log);
     EXPECT_EQ(out.str(),
-              "start_s,end_s,kind,target,detail\n"
-              "1.500000000,2.000000000,partition,1>2/3-4,\"cut=1>2/3-4,exact=1\"\n"
-              "20.000000000,,host-crash,3,\n"
-              "20.000000000,3600.000000000,clock-skew,1,\"say \"\"hello\"\"\"\n");
+              "start_s,end_s,kind,target,detail,class,cause\n"
+              "1.500000000,2.000000000,partition,1>2/3-4,\"cut=1>2/3-4,exact=1\",partitioned,\n"
+              "20.000000000,,host-crash,3,,crashed,\n"
+              "20.000000000,3600.000000000,clock-skew,1,\"say \"\"hello\"\"\",,\n");
+}
+
+TEST(FaultLog, ADegradationHasTheCauseOfItsResourceAndTheClassOfItsEnd)
+{
+    const auto rowOf = [](FaultKind kind, const std::string& detail) {
+        FaultLog log;
+        log.faults.push_back({{1s, 2s}, kind, "1", detail, 1, {}});
+        std::ostringstream out;
+        WriteFaults(out, log);
+        return out.str();
+    };
+    EXPECT_TRUE(
+        rowOf(FaultKind::DEGRADE, "resource=heap,ended=crash").ends_with(",pre-failure,memory\n"));
+    EXPECT_TRUE(
+        rowOf(FaultKind::DEGRADE, "resource=nic,ended=other-crash").ends_with(",slow,link\n"));
+    EXPECT_TRUE(rowOf(FaultKind::DISK_STALL, "").ends_with(",slow,disk\n"));
 }
 
 TEST(FaultLog, WritesSecondsWithNineDecimals)

@@ -61,7 +61,7 @@ TEST_F(HelperHabits, AFurtherPlanJoinsTheLogWithTheAttributesOfItsHelper)
     punctual.SetAttribute("StartJitter", TimeValue(Time(0)));
     punctual.InstallFault(m_hosts, "host-crash@2s:node=3");
     RunUntil(Seconds(3));
-    EXPECT_EQ(FileOf(injector->GetLog()), "2.000000000,,host-crash,3,node=3\n");
+    EXPECT_EQ(FileOf(injector->GetLog()), "2.000000000,,host-crash,3,node=3,crashed,\n");
 }
 
 TEST_F(HelperHabits, DetectorsBringTheirHeartbeatsAndModelAndAreFoundByPaths)
@@ -129,7 +129,7 @@ TEST_F(HelperHabits, PeersOfAStoppedServerSeeACrashAndTheLogHasOne)
     RunUntil(Seconds(20));
 
     EXPECT_EQ(classes, std::set<std::string>{"crashed"});
-    EXPECT_EQ(FileOf(injector->GetLog()), "10.000000000,,process-crash,3,cause=stopped\n");
+    EXPECT_EQ(FileOf(injector->GetLog()), "10.000000000,,process-crash,3,cause=stopped,crashed,\n");
 }
 
 TEST_F(HelperHabits, AProgramReportsAFailureOfItsOwn)
@@ -142,7 +142,8 @@ TEST_F(HelperHabits, AProgramReportsAFailureOfItsOwn)
     At(Seconds(4), [&] { injector->ReportRecovery(failure); });
     RunUntil(Seconds(6));
 
-    EXPECT_EQ(FileOf(injector->GetLog()), "2.000000000,4.000000000,host-crash,2,cause=battery\n");
+    EXPECT_EQ(FileOf(injector->GetLog()),
+              "2.000000000,4.000000000,host-crash,2,cause=battery,crashed,\n");
     EXPECT_EQ(Heard(m_hosts.Get(1), m_hosts.Get(0), 2.1, 4), 0);
     EXPECT_GT(Heard(m_hosts.Get(1), m_hosts.Get(0), 4.1, 6), 0.9);
     EXPECT_EQ(

@@ -101,8 +101,8 @@ TEST_F(Partitions, AnAbsenceOfUnderASecondIsNone)
     std::ostringstream file;
     faults::WriteFaults(file, log);
     EXPECT_EQ(file.str(),
-              "start_s,end_s,kind,target,detail\n"
-              "12.100000000,13.300000000,partition,1-3/2-3,cause=no-path\n");
+              "start_s,end_s,kind,target,detail,class,cause\n"
+              "12.100000000,13.300000000,partition,1-3/2-3,cause=no-path,partitioned,\n");
 }
 
 TEST_F(Partitions, TheRangeIsThatOfTheRadios)

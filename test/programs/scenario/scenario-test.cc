@@ -124,7 +124,7 @@ TEST(Scenario, TheFilesHaveTheColumnsThatAreDocumented)
 {
     const std::string run = ARunWithEverything();
     const std::map<std::string, std::string> headers = {
-        {"faults.csv", "start_s,end_s,kind,target,detail"},
+        {"faults.csv", "start_s,end_s,kind,target,detail,class,cause"},
         {"suspicions.csv", "time_s,observer,target,detector,suspected,level"},
         {"labels.csv",
          "time_s,observer,target,label,subtype,seconds_to_crash,predictable,identifiable,grace,"

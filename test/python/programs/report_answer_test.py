@@ -111,7 +111,7 @@ class Answer(Browsing):
         (folder / "summary.json").write_text(json.dumps(summary))
         with (folder / "faults.csv").open("a") as faults, (folder / "incidents.csv").open("a") as misses:
             for number, link in enumerate(("1-2", "3-4"), 1):
-                faults.write(f"3,5,partition,{link},cause=no-path\n")
+                faults.write(f"3,5,partition,{link},cause=no-path,partitioned,\n")
                 misses.write(f"3,5,fixed-timeout,partitioned,{link},none,0,,missed,missed,0,{number},,,0\n")
         self.report_of(folder)
         self.browser.find_elements("css selector", "#faults tbody button")[1].click()

@@ -55,8 +55,8 @@ class Faults(unittest.TestCase):
                       suspicions=(SUSPICIONS, suspicions), incidents=(f"{INCIDENTS},truth", judged),
                       incident_spells=(INCIDENTS, [row for row in rows if row[4] != "missed"]),
                       mistakes=("start_s,observer,target,detector", mistakes),
-                      faults=("start_s,end_s,kind,target,detail", [(20, 40, "degrade", 2, "ended=crash"),
-                                                                   (40, None, "host-crash", 2, "")])) as run:
+                      faults=("start_s,end_s,kind,target,class", [(20, 40, "degrade", 2, "pre-failure"),
+                                                                   (40, None, "host-crash", 2, "crashed")])) as run:
             found = [*faults.scores_of(run, "neural", with_references=True),
                      *faults.scores_of(run, "timeout", with_references=False)]
             return {(score.detector, score.figure): (score.part, score.whole) for score in found}
@@ -129,7 +129,7 @@ class Faults(unittest.TestCase):
                   (20, 22, "a", "1-2", "right", 0, "", 21, 22, "slow", 0, 0),
                   (30, 32, "b", "2", "wrong", 1, "", 31, 34, "slow", 0, 3)]
         with run_with(labels=("time_s,observer,target,label,grace", ticks((0, 36, "healthy", 0))),
-                      faults=("start_s,end_s,kind,target,detail", []),
+                      faults=("start_s,end_s,kind,target,class", []),
                       incident_spells=(SPELLS, spells)) as run:
             found = incidents.of_healthy_run("a", Truth(run), run, "a")
             self.assertEqual({score.figure: round(score.part / score.whole) for score in found},
@@ -141,7 +141,7 @@ class Faults(unittest.TestCase):
                   (12, 13, "a", "2", "right", 0, "", 13, 15, "slow", 1, 0),
                   (20, 22, "a", "1-2", "right", 0, "", 21, 22, "slow", 1, 0)]
         with run_with(labels=("time_s,observer,target,label,grace", ticks((0, 36, "healthy", 0))),
-                      faults=("start_s,end_s,kind,target,detail", []),
+                      faults=("start_s,end_s,kind,target,class", []),
                       incident_spells=(SPELLS, spells)) as run:
             found = incidents.of_healthy_run("a", Truth(run), run, "a")
             self.assertEqual({score.figure: round(score.part / score.whole) for score in found},
@@ -151,12 +151,12 @@ class Faults(unittest.TestCase):
 
 class Foresight(unittest.TestCase):
     def test_each_turn_tells_whether_its_leader_left_in_time_and_what_clients_lost(self):
-        failing = [(10, 15, "degrade", 1, "ended=crash"), (20, 25, "degrade", 2, "ended=crash"),
-                   (30, 35, "degrade", 3, "ended=recovery"), (40, 45, "degrade", 1, "ended=crash")]
+        failing = [(10, 15, "degrade", 1, "pre-failure"), (20, 25, "degrade", 2, "pre-failure"),
+                   (30, 35, "degrade", 3, "slow"), (40, 45, "degrade", 1, "pre-failure")]
         leaders = [(0, 1, "leader"), (16, 2, "leader"), (23, 3, "leader")]
         calls = [tick / 10 for tick in range(500)]
         with run_with({"clients": {"latency_limit_s": 0.05}}, roles=("time_s,server,role", leaders),
-                      faults=("start_s,end_s,kind,target,detail", failing)) as run:
+                      faults=("start_s,end_s,kind,target,class", failing)) as run:
             (run / "history.ndjson").write_text("\n".join(
                 json.dumps({"client": 6, "call": call, "ret": 16 if 15 <= call < 16 else call + 0.01})
                 for call in calls))

@@ -1,5 +1,6 @@
 #include "fault-kind.h"
 
+#include "fault-log.h"
 #include "model/codec/name-registry.h"
 
 #include <algorithm>
@@ -71,6 +72,13 @@ const KindDescription&
 Describe(FaultKind kind)
 {
     return AllKinds().At(static_cast<std::size_t>(kind));
+}
+
+FaultTruth
+TruthOf(const FaultRecord& fault)
+{
+    const KindDescription& kind = Describe(fault.kind);
+    return kind.truthOf != nullptr ? kind.truthOf(fault) : kind.truth;
 }
 
 FaultKind

@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace ns3::faults
@@ -15,7 +16,15 @@ namespace ns3::faults
 
 class ActiveFault;
 class FaultDraw;
+struct FaultRecord;
 struct FaultScene;
+
+/** What a detector should report about a fault. Each name is empty where there is none. */
+struct FaultTruth
+{
+    std::string_view failureClass;
+    std::string_view cause; //!< of slowness: processor, memory, disk or link
+};
 
 /**
  * All that is particular to one kind of fault. A kind is a value of FaultKind and a file that
@@ -25,10 +34,10 @@ struct FaultScene;
 struct KindDescription
 {
     FaultKind kind{};
-    std::string name;             //!< in plans and files
-    const char* failureClass{""}; //!< what a detector should report; empty where there is none
-    std::vector<FaultKey> keys;   //!< that a plan may give, in the order in which they are written
-    FaultParameters defaults;     //!< where a plan gives none
+    std::string name;           //!< in plans and files
+    FaultTruth truth;           //!< of all faults of the kind, unless it has truthOf
+    std::vector<FaultKey> keys; //!< that a plan may give, in the order in which they are written
+    FaultParameters defaults;   //!< where a plan gives none
 
     double weight{0};    //!< default frequency in random plans, relative to the others
     bool isMild{false};  //!< a server with it still runs, answers and is believed
@@ -52,12 +61,17 @@ struct KindDescription
     /** Says when a fault that ends by itself is over at the latest; null: after its duration. */
     std::optional<Nanos> (*latestEnd)(const FaultSpec& fault){nullptr};
 
+    /** For a kind whose faults differ in their class or cause. */
+    FaultTruth (*truthOf)(const FaultRecord& fault){nullptr};
+
     /** Makes the fault, which is then told to begin. */
     std::unique_ptr<ActiveFault> (*make)(const FaultScene& scene){nullptr};
 };
 
 /** @return the description of a kind */
 const KindDescription& Describe(FaultKind kind);
+
+FaultTruth TruthOf(const FaultRecord& fault);
 
 /**
  * Makes a kind known when the library is loaded, as NS_OBJECT_ENSURE_REGISTERED does for types. Its

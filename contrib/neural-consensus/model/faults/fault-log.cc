@@ -1,5 +1,7 @@
 #include "fault-log.h"
 
+#include "fault-kind.h"
+
 #include <algorithm>
 
 namespace ns3::faults
@@ -42,13 +44,14 @@ WriteFaults(std::ostream& out, const FaultLog& log)
     std::stable_sort(rows.begin(), rows.end(), [](const FaultRecord* a, const FaultRecord* b) {
         return a->span.start < b->span.start;
     });
-    out << "start_s,end_s,kind,target,detail\n";
+    out << "start_s,end_s,kind,target,detail,class,cause\n";
     for (const FaultRecord* row : rows)
     {
+        const auto [failureClass, cause] = TruthOf(*row);
         out << FormatSeconds(row->span.start) << ','
             << (row->span.end ? FormatSeconds(*row->span.end) : "") << ','
             << FaultKindName(row->kind) << ',' << Quoted(row->target) << ',' << Quoted(row->detail)
-            << '\n';
+            << ',' << failureClass << ',' << cause << '\n';
     }
 }
 

@@ -4,6 +4,7 @@
 #include "model/faults/fault-kind.h"
 
 #include <algorithm>
+#include <array>
 
 namespace ns3::judge
 {
@@ -24,24 +25,19 @@ constexpr std::chrono::seconds SAME_TIME{1};
 FailureCause
 CauseOfFault(const faults::FaultRecord& fault)
 {
-    switch (fault.kind)
-    {
-    case FaultKind::SLOW_CPU:
-        return FailureCause::PROCESSOR;
-    case FaultKind::SLOW_DISK:
-    case FaultKind::DISK_STALL:
-        return FailureCause::DISK;
-    case FaultKind::SLOW_LINK:
-    case FaultKind::OMISSION:
-        return FailureCause::LINK;
-    case FaultKind::DEGRADE: {
-        const std::string key = "resource=";
-        const std::size_t at = fault.detail.find(key) + key.size();
-        return neural::CauseOfSubtype(fault.detail.substr(at, fault.detail.find(',', at) - at));
-    }
-    default:
-        return FailureCause::NONE;
-    }
+    constexpr std::array CAUSES{FailureCause::PROCESSOR,
+                                FailureCause::MEMORY,
+                                FailureCause::DISK,
+                                FailureCause::LINK};
+    const auto found =
+        std::ranges::find(CAUSES, faults::TruthOf(fault).cause, neural::FailureCauseName);
+    return found == CAUSES.end() ? FailureCause::NONE : *found;
+}
+
+FailureClass
+ClassOfFault(const faults::FaultRecord& fault)
+{
+    return neural::ParseFailureClass(std::string(faults::TruthOf(fault).failureClass));
 }
 
 /** @return whether some messages of the fault's server never arrive, although it is heard */
@@ -154,9 +150,7 @@ FaultEpisodes::IncidentOf(const faults::FaultRecord& fault) const
     Incident incident;
     incident.span = Until(m_run.end, fault.span);
     incident.failureClass =
-        fault.kind == FaultKind::DEGRADE
-            ? FailureClass::SLOW
-            : neural::ParseFailureClass(faults::Describe(fault.kind).failureClass);
+        ClassOfFault(fault) == FailureClass::PRE_FAILURE ? FailureClass::SLOW : ClassOfFault(fault);
     incident.cause = CauseOfFault(fault);
     incident.detail =
         fault.kind == FaultKind::PAUSE ? Incident::Detail::PAUSED : Incident::Detail::NONE;
@@ -331,7 +325,7 @@ FaultEpisodes::Of(std::size_t place)
                 episode.incident.paths.erase({condition.server, condition.peer});
             }
         }
-        if (fault.detail.find("ended=crash") != std::string::npos)
+        if (ClassOfFault(fault) == FailureClass::PRE_FAILURE)
         {
             episode.crash = whole.span.end;
         }
@@ -419,7 +413,7 @@ FactsOfFaults(const faults::FaultLog& log,
     std::multimap<Nanos, TrueFact> episodes;
     for (std::size_t place = 0; place < log.faults.size(); ++place)
     {
-        if (!std::string(faults::Describe(log.faults[place].kind).failureClass).empty())
+        if (!faults::TruthOf(log.faults[place]).failureClass.empty())
         {
             for (const TrueFact& episode : reader.Of(place))
             {

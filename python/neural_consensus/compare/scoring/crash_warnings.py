@@ -6,7 +6,7 @@ from collections.abc import Iterator
 import numpy as np
 
 from neural_consensus.compare.scoring.score import Score, spaced, squares_of
-from neural_consensus.compare.scoring.truth import Truth
+from neural_consensus.compare.scoring.truth import PRE_FAILURE, Truth
 
 REFRACTORY_S = 10  # after a warning, in which the server gets no other
 LEAST_S, MOST_S = 0.5, 5  # before a crash: a warning is true
@@ -22,7 +22,7 @@ def signs_in(truth: Truth, expects_crash: np.ndarray) -> Signs:
 
 
 def scores_of(detector: str, truth: Truth, signs: Signs) -> Iterator[Score]:
-    crashes = [fault for fault in truth.faults if fault.ends_in_crash]
+    crashes = [fault for fault in truth.faults if fault.failure_class == PRE_FAILURE]
     leads = []
     false_times = []
     for server, times in signs.items():

@@ -29,7 +29,7 @@ def scores_of(run: Path, detector: str, turn_s: float, end_s: float) -> Iterator
         start_s = float(fault["start_s"])
         if fault["kind"] != "degrade" or leader_before(start_s, roles) != fault["target"]:
             continue
-        crashes = "ended=crash" in fault["detail"]
+        crashes = fault["class"] == "pre-failure"
         if crashes:
             has_left = leader_before(float(fault["end_s"]), roles) != fault["target"]
             yield Score(detector, "left_in_time", int(has_left))

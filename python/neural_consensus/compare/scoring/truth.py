@@ -25,32 +25,22 @@ class Fault:
     servers: list[int]  # the faulty one, or both ends of each faulty link
     start_s: float
     end_s: float  # infinite if it outlasts the run
-    ends_in_crash: bool  # a resource has run out
+    failure_class: int
 
     @property
     def server(self) -> int:
         """The one that is hit most."""
         return max(self.servers, key=self.servers.count)
 
-    @property
-    def failure_class(self) -> int:
-        if self.kind.endswith("crash"):
-            return CRASHED
-        if self.kind.startswith("byzantine"):
-            return BYZANTINE
-        if self.kind in ("partition", "flapping", "blackout"):
-            return PARTITIONED
-        return HEALTHY if self.kind == "clock-skew" else SLOW
-
 
 def faults_of(run: Path) -> list[Fault]:
-    rows = pd.read_csv(run / "faults.csv", dtype={"target": str, "detail": str})
+    rows = pd.read_csv(run / "faults.csv", dtype={"target": str})
+    rows["number"] = numbers_of(rows["class"].fillna("healthy"))
     faults = []
-    for row in rows.fillna({"end_s": np.inf, "target": "", "detail": ""}).itertuples():
+    for row in rows.fillna({"end_s": np.inf, "target": ""}).itertuples():
         servers = [int(server) for server in re.findall(r"\d+", row.target)]
         if servers:
-            ends_in_crash = "ended=crash" in row.detail
-            faults.append(Fault(row.Index + 1, row.kind, servers, row.start_s, row.end_s, ends_in_crash))
+            faults.append(Fault(row.Index + 1, row.kind, servers, row.start_s, row.end_s, row.number))
     return faults
 
 

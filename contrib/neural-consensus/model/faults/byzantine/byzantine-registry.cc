@@ -87,7 +87,7 @@ DescribeLie(FaultKind kind, const std::string& name, const std::vector<FaultKey>
     KindDescription lie;
     lie.kind = kind;
     lie.name = name;
-    lie.failureClass = "byzantine";
+    lie.truth.failureClass = "byzantine";
     lie.keys = {keys::NODE, keys::TO, keys::SHARE, keys::FROM, keys::UNTIL};
     lie.keys.insert(lie.keys.end(), own.begin(), own.end());
     lie.keys.insert(lie.keys.end(), {keys::SEED, keys::EXACT});

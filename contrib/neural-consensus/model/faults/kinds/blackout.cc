@@ -37,7 +37,7 @@ const KindRegistration BLACKOUT([] {
     KindDescription blackout;
     blackout.kind = FaultKind::BLACKOUT;
     blackout.name = "blackout";
-    blackout.failureClass = "partitioned";
+    blackout.truth.failureClass = "partitioned";
     blackout.keys = {keys::NODE, keys::EXACT};
     blackout.isUnreachable = true;
     blackout.cutsLinks = true;

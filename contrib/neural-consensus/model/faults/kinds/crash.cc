@@ -29,7 +29,7 @@ KindDescription
 DescribeCrash()
 {
     KindDescription crash;
-    crash.failureClass = "crashed";
+    crash.truth.failureClass = "crashed";
     crash.keys = {keys::NODE, keys::EXACT};
     crash.weight = 3;
     crash.isBrief = true;

@@ -8,6 +8,7 @@
 #include "ns3/timer.h"
 
 #include <algorithm>
+#include <array>
 #include <optional>
 
 namespace ns3::faults
@@ -253,11 +254,32 @@ LatestEnd(const FaultSpec& fault)
     return fault.start + length + std::max(recovery, down);
 }
 
+/** It has been the run-up to a failure only if it has ended in its own crash. */
+FaultTruth
+TruthOfDegradation(const FaultRecord& fault)
+{
+    constexpr std::array<std::pair<Resource, std::string_view>, RESOURCE_COUNT> CAUSES{
+        {{Resource::HEAP, "memory"},
+         {Resource::CPU, "processor"},
+         {Resource::NIC, "link"},
+         {Resource::DISK, "disk"},
+         {Resource::QUEUE, "processor"}}};
+    FaultTruth truth{fault.detail.contains("ended=crash") ? "pre-failure" : "slow", ""};
+    for (const auto& [resource, cause] : CAUSES)
+    {
+        if (fault.detail.contains(std::string("resource=") + ResourceName(resource)))
+        {
+            truth.cause = cause;
+        }
+    }
+    return truth;
+}
+
 const KindRegistration DEGRADE([] {
     KindDescription degrade;
     degrade.kind = FaultKind::DEGRADE;
     degrade.name = "degrade";
-    degrade.failureClass = "pre-failure";
+    degrade.truthOf = &TruthOfDegradation;
     degrade.keys = {keys::NODE,
                     keys::RESOURCE,
                     keys::NIC_DIRECTION,

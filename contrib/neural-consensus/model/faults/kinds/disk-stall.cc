@@ -30,7 +30,7 @@ const KindRegistration DISK_STALL([] {
     KindDescription stall;
     stall.kind = FaultKind::DISK_STALL;
     stall.name = "disk-stall";
-    stall.failureClass = "slow";
+    stall.truth = {"slow", "disk"};
     stall.keys = {keys::NODE, keys::EXACT};
     stall.weight = 1;
     stall.make = &MakeFault<DiskStall>;

@@ -58,7 +58,7 @@ const KindRegistration OMISSION([] {
     KindDescription omission;
     omission.kind = FaultKind::OMISSION;
     omission.name = "omission";
-    omission.failureClass = "slow";
+    omission.truth = {"slow", "link"};
     omission.keys =
         {keys::NODE, keys::TO, keys::DIRECTION, keys::CUT, keys::GROUPS, keys::LOSS, keys::EXACT};
     omission.defaults.loss = 0.3;

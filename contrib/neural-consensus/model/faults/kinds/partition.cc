@@ -70,7 +70,7 @@ KindDescription
 DescribeCuts()
 {
     KindDescription cuts;
-    cuts.failureClass = "partitioned";
+    cuts.truth.failureClass = "partitioned";
     cuts.cutsLinks = true;
     cuts.needsPeer = true;
     cuts.make = &MakeFault<Partition>;

@@ -48,7 +48,7 @@ const KindRegistration PAUSE([] {
     KindDescription pause;
     pause.kind = FaultKind::PAUSE;
     pause.name = "pause";
-    pause.failureClass = "slow";
+    pause.truth.failureClass = "slow";
     pause.keys = {keys::NODE, keys::EXACT};
     pause.make = &MakeFault<Pause>;
     pause.draw = [](const FaultDraw& draw, FaultSpec& fault) {

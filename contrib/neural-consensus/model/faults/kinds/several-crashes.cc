@@ -118,7 +118,7 @@ KindDescription
 DescribeSeveral()
 {
     KindDescription crashes;
-    crashes.failureClass = "crashed";
+    crashes.truth.failureClass = "crashed";
     crashes.isComposite = true;
     crashes.make = &MakeFault<SeveralCrashes>;
     return crashes;

@@ -46,7 +46,7 @@ const KindRegistration SLOW_CPU([] {
     KindDescription slow;
     slow.kind = FaultKind::SLOW_CPU;
     slow.name = "slow-cpu";
-    slow.failureClass = "slow";
+    slow.truth = {"slow", "processor"};
     slow.keys = {keys::NODE, keys::FACTOR, keys::DELAY, keys::RAMP, keys::EXACT};
     slow.defaults.factor = 10;
     slow.defaults.delay = std::chrono::milliseconds(20);

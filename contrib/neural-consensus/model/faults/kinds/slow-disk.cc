@@ -62,7 +62,7 @@ const KindRegistration SLOW_DISK([] {
     KindDescription slow;
     slow.kind = FaultKind::SLOW_DISK;
     slow.name = "slow-disk";
-    slow.failureClass = "slow";
+    slow.truth = {"slow", "disk"};
     slow.keys = {keys::NODE, keys::FACTOR, keys::BOUT, keys::GAP, keys::EXACT};
     slow.defaults.factor = 50;
     slow.weight = 1;

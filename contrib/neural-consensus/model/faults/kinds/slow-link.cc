@@ -60,7 +60,7 @@ const KindRegistration SLOW_LINK([] {
     KindDescription slow;
     slow.kind = FaultKind::SLOW_LINK;
     slow.name = "slow-link";
-    slow.failureClass = "slow";
+    slow.truth = {"slow", "link"};
     slow.keys =
         {keys::NODE, keys::CUT, keys::GROUPS, keys::DELAY, keys::JITTER, keys::RAMP, keys::EXACT};
     slow.defaults.delay = std::chrono::milliseconds(50);

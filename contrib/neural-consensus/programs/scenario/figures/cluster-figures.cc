@@ -37,7 +37,7 @@ bool
 CouldAllVote(const faults::FaultLog& log)
 {
     const auto isByzantine = [](const faults::FaultRecord& fault) {
-        return std::string(faults::Describe(fault.kind).failureClass) == "byzantine";
+        return faults::TruthOf(fault).failureClass == "byzantine";
     };
     return log.downs.empty() && log.pauses.empty() && log.cuts.empty() &&
            std::none_of(log.faults.begin(), log.faults.end(), isByzantine);

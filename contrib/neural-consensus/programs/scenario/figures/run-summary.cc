@@ -60,15 +60,6 @@ SuspectsThroughout(const std::vector<SuspicionChange>& mind,
            std::all_of(changes.begin(), changes.end(), std::mem_fn(&SuspicionChange::suspected));
 }
 
-/** @return what a detector should report; empty where nothing */
-std::string
-ClassOf(const faults::FaultRecord& fault)
-{
-    const bool isOnlySlow = fault.kind == faults::FaultKind::DEGRADE &&
-                            fault.detail.find("ended=crash") == std::string::npos;
-    return isOnlySlow ? "slow" : faults::Describe(fault.kind).failureClass;
-}
-
 /** A link concerns both of its ends, whichever way it is hurt; other faults a node's observers. */
 bool
 Concerns(const faults::FaultRecord& fault, ObserverPair pair)
@@ -89,7 +80,8 @@ Silences(const faults::FaultRecord& fault)
 bool
 Slows(const faults::FaultRecord& fault)
 {
-    return fault.kind == faults::FaultKind::DEGRADE || ClassOf(fault) == "slow";
+    return fault.kind == faults::FaultKind::DEGRADE ||
+           faults::TruthOf(fault).failureClass == "slow";
 }
 
 /** @return whether a suspicion of a pair is rather due to another fault, while that one is felt */
@@ -269,7 +261,7 @@ RunSummary::JudgeFault(std::size_t place)
     FaultOutcome outcome;
     outcome.fault = fault;
     outcome.place = place;
-    outcome.expectedClass = ClassOf(fault);
+    outcome.expectedClass = faults::TruthOf(fault).failureClass;
     for (const ObserverPair& pair : m_qos.GetPairs())
     {
         if (Concerns(fault, pair))
