@@ -47,6 +47,8 @@ def parse(words: Sequence[str] | None = None) -> argparse.Namespace:
     given = of_compare.parse(options, words)
     if given.quick:
         options.set_defaults(minutes="2,8", runs=1)
+        if given.part == CLASSIFIER:
+            options.set_defaults(warm_up=120, duration=300)
         given = of_compare.parse(options, words)
     given.minutes = minutes_in(given.minutes, options)
     if given.source_minutes is None:

@@ -53,7 +53,9 @@ def parser() -> Options:
         help="heartbeats as a target of --part=forecast, any number")
     add("--runs", type=int, default=3, metavar="N",
         help="seeds, each with its own data, trainings and tests (default: 3)")
-    add("--quick", action="store_true", help="a first look: the defaults are then --minutes=2,8 --runs=1")
+    add("--quick", action="store_true",
+        help="a first look: the defaults are then --minutes=2,8 --runs=1, and for the classifier "
+             "--warm-up=2min --duration=5min")
     options.add_format()
     add("--out", type=Path, default="results/transfer", metavar="DIR", help="default: results/transfer")
     add_device(options)
