@@ -79,7 +79,7 @@ measurements:
   demo_transfer:
     command: scripts/neural-consensus transfer --quick --from=lan --cases=configs/cases/recorded-pauses.yaml
       --seed=1 --out=results/demo/transfer
-    minutes: 5
+    minutes: 8
     parts: [vitals.forecast, vitals.classifier]
     reference: classes
     page: guide/adapt.md
