@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "fine-tuning.h"
 
-#include "long-silences.h"
+#include "healthy-labels.h"
 #include "model/detector/neural/cluster-network.h"
 #include "model/detector/neural/neural-backend.h"
 #include "window-scores.h"
@@ -38,7 +38,7 @@ DatasetOptionsOf(const ModelConfig& model, Known known)
     options.window = model.window;
     options.profile = model.profile;
     options.features = model.Inputs();
-    options.labelled = known == Known::LABELS;
+    options.labelled = known != Known::NOTHING;
     return options;
 }
 
@@ -78,7 +78,7 @@ FineTuning::AddTarget(CorpusRun run)
     }
     if (m_settings.known == Known::HEALTHY)
     {
-        MarkLongSilences(run);
+        LabelAsHealthy(run);
     }
     if (m_settings.tunesClassifier)
     {

@@ -1,5 +1,6 @@
 #include "window-dataset.h"
 
+#include "healthy-labels.h"
 #include "model/detector/features/feature-columns.h"
 #include "model/detector/features/panel-columns.h"
 #include "model/detector/neural/range-check.h"
@@ -8,6 +9,7 @@
 #include <algorithm>
 #include <iostream>
 #include <map>
+#include <ranges>
 #include <set>
 #include <stdexcept>
 #include <tuple>
@@ -53,18 +55,7 @@ AllHealthy(const CorpusRun& run)
 {
     CorpusRun healthy;
     healthy.subtypes = {"none"};
-    for (const CorpusRow& from : run.rows)
-    {
-        CorpusRow row;
-        row.time = from.time;
-        row.observer = from.observer;
-        row.target = from.target;
-        row.label = FailureClass::HEALTHY;
-        row.identifiable.fill(true);
-        row.weight = 1;
-        row.naturalSilence = from.naturalSilence;
-        healthy.rows.push_back(row);
-    }
+    healthy.rows.assign_range(run.rows | std::views::transform(HealthyRowLike));
     return healthy;
 }
 
