@@ -176,9 +176,9 @@ WhatIsKnown(const AdaptOptions& options)
     const Known known = ParseKnown(options.known);
     if (known == Known::HEALTHY && ShowsFaults(options).value_or(false))
     {
-        std::cerr
-            << "adapt-detector: the labels show faults, which --known=healthy teaches as normal"
-            << std::endl;
+        std::cerr << "adapt-detector: the labels show faults, which --known=healthy teaches as "
+                     "normal, or as cuts"
+                  << std::endl;
     }
     return known;
 }

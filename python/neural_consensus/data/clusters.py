@@ -13,7 +13,7 @@ from neural_consensus.data.readers import NO_LABEL, Fault, Rows, RunFolder, Shar
 from neural_consensus.data.stretches import ends_of_windows
 from neural_consensus.model_host import CAUSES
 
-# By the kind of a fault, or the resource that degrades, as CauseOfFault() in true-fact.cc.
+# By the kind of a fault, or the resource that degrades, since shards and older runs lack the column `cause`.
 CAUSE_OF = {"slow-cpu": "processor", "cpu": "processor", "queue": "processor", "heap": "memory",
             "slow-disk": "disk", "disk-stall": "disk", "disk": "disk",
             "slow-link": "link", "omission": "link", "nic": "link"}

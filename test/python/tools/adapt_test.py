@@ -220,15 +220,15 @@ class Commands(unittest.TestCase):
 
     @unittest.skipUnless(HAS_LIBTORCH, "built without LibTorch")
     def test_faults_are_not_taken_for_health(self):
-        self.call("consensus-scenario --nodes=3 --duration=30s --fault=host-crash@9s+5s --profile=vitals "
-                  "--observations --out=run")
+        self.call("consensus-scenario --nodes=3 --duration=30s --fault=slow-disk@9s+9s:factor=200 "
+                  "--profile=vitals --observations --out=run")
         adapt = ("adapt-detector --quiet --data=run --epochs=1 --windows-per-epoch=200 --rehearse=run "
                  "--out=mine.ncm")
         self.assertIn("--known=labels and a rehearsal", self.call(f"{adapt} --model=lstm"))
         said = self.call(f"{adapt} --model=neural --known=healthy")
         self.assertIn("the labels show faults", said)
         rules = header_of((self.place / "mine.ncm").read_bytes())["report_rules"]
-        self.assertGreater(rules["crashed"]["threshold"], 4, "which is why it warns")
+        self.assertGreater(rules["slow"]["threshold"], 6, "which is why it warns")
 
     @unittest.skipUnless(HAS_LIBTORCH, "built without LibTorch")
     def test_weights_are_tuned_without_the_rules(self):

@@ -55,8 +55,9 @@ class Faults(unittest.TestCase):
                       suspicions=(SUSPICIONS, suspicions), incidents=(f"{INCIDENTS},truth", judged),
                       incident_spells=(INCIDENTS, [row for row in rows if row[4] != "missed"]),
                       mistakes=("start_s,observer,target,detector", mistakes),
-                      faults=("start_s,end_s,kind,target,class", [(20, 40, "degrade", 2, "pre-failure"),
-                                                                   (40, None, "host-crash", 2, "crashed")])) as run:
+                      faults=("start_s,end_s,kind,target,class",
+                              [(20, 40, "degrade", 2, "pre-failure"),
+                               (40, None, "host-crash", 2, "crashed")])) as run:
             found = [*faults.scores_of(run, "neural", with_references=True),
                      *faults.scores_of(run, "timeout", with_references=False)]
             return {(score.detector, score.figure): (score.part, score.whole) for score in found}

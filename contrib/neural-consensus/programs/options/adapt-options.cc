@@ -94,7 +94,8 @@ Describe(AdaptOptions& options)
     add("known",
         po::value(&options.known)->value_name("WHAT")->default_value(options.known),
         "what is known about the data. labels: fine-tunes the model on labels.csv. healthy: it has "
-        "no faults; fine-tunes the model on that, calibrates the anomaly score, and raises the "
+        "no faults, so long silences are cuts; fine-tunes the model on that, calibrates the "
+        "anomaly score, and raises the "
         "threshold of each class that is still reported wrongly. nothing: estimates the frequency "
         "of each class. auto needs labels: labels if these show a fault, otherwise healthy");
     add("only",
