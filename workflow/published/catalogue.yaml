@@ -73,7 +73,6 @@ measurements:
     reference: classes
     page: results/transfer.md
     files:
-      real_networks/classifier/curve.png: images/real_networks.png
       real_networks/classifier/transfer.csv: tables/transfer.csv
       real_networks/forecast/transfer.csv: tables/transfer-forecast.csv
   demo_transfer:

@@ -124,7 +124,7 @@ class Figures(unittest.TestCase):
     def test_of_the_diagnoses_on_recordings(self):
         values = on_recordings("transfer")
         columns = [("pretrained", 0, ""), ("pretrained", 0, "alert_rules_"), ("scratch", 5, ""),
-                   ("scratch", 60, ""), ("pretrained", 60, "")]
+                   ("scratch", 60, "")]
         for target, *stated in table_of("results/transfer.md", "from scratch, 5 minutes"):
             self.assertEqual(stated, [f"{100 * values[source, minutes, f'{of}faults_named', target]:.0f} "
                                       f"({values[source, minutes, f'{of}healthy_incidents', target]:.0f})"

@@ -134,7 +134,7 @@ struct FaultLog
 };
 
 /**
- * Writes faults.csv: start_s,end_s,kind,target,detail.
+ * Writes faults.csv: start_s,end_s,kind,target,detail,class,cause.
  * @param out where to; texts with commas are quoted
  * @param log the run's faults
  */

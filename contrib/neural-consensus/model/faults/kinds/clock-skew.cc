@@ -3,7 +3,7 @@
 // A new kind of fault needs:
 // - A value of FaultKind in fault-spec.h, and a higher FAULT_KIND_COUNT.
 // - A file like this one. The fault must record itself in the FaultLog.
-// - The right class and cause in true-fact.cc and python/neural_consensus/compare/scoring/truth.py.
+// - Its class and cause in `truth` of its description. Without a class, nothing judges it.
 // - A line in test/faults/fault-kinds-packets-test.cc.
 // - Its keys in workflow/generator/faults.py, from which training and the search for harm draw.
 #include "model/faults/active-fault.h"
