@@ -37,8 +37,8 @@ MUTANTS = {
     "keeps its lease while it hands over (3.10, 6.4.1)":
         ("raft-reconfiguration.cc", "m_leaseRevoked = true;", ""),
     "votes against a suspected leader who may hold a lease (6.4.1)":
-        ("raft-election.cc", "WhyGiveUp() ? LeastPromise()",
-         "WhyGiveUp() ? Duration::zero()"),
+        ("raft-election.cc", "m_advice.WhyGiveUp() ? LeastPromise()",
+         "m_advice.WhyGiveUp() ? Duration::zero()"),
     "holds leases for longer than its voters promise (6.4.1)":
         ("raft-quorum.cc", "std::clamp(promise, Duration::zero(), LeastPromise())", "LeastPromise()"),
     "votes for a log that is behind (5.4.1)":

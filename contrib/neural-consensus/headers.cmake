@@ -118,7 +118,9 @@ set(nc_headers
   model/consensus/evidence/raft-proof-finder.h
   model/consensus/evidence/tendermint-proof-finder.h
   model/consensus/evidence/validator-statement.h
+  model/consensus/raft/election-advice.h
   model/consensus/raft/election-policy.h
+  model/consensus/raft/opinions.h
   model/consensus/raft/raft-config.h
   model/consensus/raft/raft-core.h
   model/consensus/raft/raft-events.h

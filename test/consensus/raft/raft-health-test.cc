@@ -320,7 +320,7 @@ TEST(RaftHealth, ALeaderThatExpectsAPauseTransfersToAHealthyHeirThatAnswers)
         leader.Receive(3, 1, Holds(1));
         leader.Receive(5, 1, Holds(0));
         Tell(leader, 3, Health::SLOW);
-        leader.Step(Event{leader.now, 0, TransferLeadership{each.heir, Health::PRE_FAILURE}});
+        leader.Step(Event{leader.now, 0, AdvisedTransfer{each.heir}});
         EXPECT_EQ(leader.core.IsTransferring(), each.transfers) << each.what;
     }
 }
@@ -332,7 +332,7 @@ TEST(RaftHealth, ATransferWithACauseIsAnAdviceThatThePolicyMayRefuse)
         Driver leader = Driver::AsLeader(Minding(3), 1);
         leader.now = Ms(at);
         leader.Receive(2, 1, Holds(1));
-        leader.Step(Event{leader.now, 0, TransferLeadership{2, Health::PRE_FAILURE}});
+        leader.Step(Event{leader.now, 0, AdvisedTransfer{2}});
         EXPECT_EQ(leader.core.IsTransferring(), transfers) << "at " << at << " ms";
     }
 }

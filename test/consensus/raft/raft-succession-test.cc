@@ -102,12 +102,14 @@ class RaftObservers : public RaftSuccession
 TEST_F(RaftSuccession, FollowersLearnTheOrderWithUnfitServersLast)
 {
     Begin();
-    EXPECT_EQ(m_cluster->GetCore(5).GetSuccession().order, (std::vector<ServerId>{4, 3, 2, 5}));
-    EXPECT_EQ(m_cluster->GetCore(5).GetSuccession().slot, Ms(92));
+    EXPECT_EQ(m_cluster->GetCore(5).GetAdvice().GetSuccession().order,
+              (std::vector<ServerId>{4, 3, 2, 5}));
+    EXPECT_EQ(m_cluster->GetCore(5).GetAdvice().GetSuccession().slot, Ms(92));
     Tell({1}, 4, Health::SLOW);
     m_cluster->Crash(3);
     m_cluster->RunUntil(Ms(3200));
-    EXPECT_EQ(m_cluster->GetCore(5).GetSuccession().order, (std::vector<ServerId>{2, 5, 4, 3}));
+    EXPECT_EQ(m_cluster->GetCore(5).GetAdvice().GetSuccession().order,
+              (std::vector<ServerId>{2, 5, 4, 3}));
 }
 
 TEST_F(RaftSuccession, TheFirstSuccessorLeadsOneAndAHalfRoundTripsAfterTheSuspicion)

@@ -63,9 +63,9 @@ void
 Torment::CrashFirstSuccessor()
 {
     const ServerId leader = m_cluster.FindLeader();
-    if (leader != NO_SERVER && !m_cluster.GetCore(leader).GetSuccession().order.empty())
+    if (leader != NO_SERVER && !m_cluster.GetCore(leader).GetAdvice().GetSuccession().order.empty())
     {
-        const ServerId first = m_cluster.GetCore(leader).GetSuccession().order.front();
+        const ServerId first = m_cluster.GetCore(leader).GetAdvice().GetSuccession().order.front();
         m_cluster.Crash(first >= 1 && first <= m_cluster.GetSize() ? first : leader);
     }
 }

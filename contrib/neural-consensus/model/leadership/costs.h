@@ -19,7 +19,7 @@
  *    also show whether a leader is slow only because it leads.
  * 4. On the leader, RankSuccessors() orders the peers and AdviseTransfer() names a better one,
  * which TransferBackOff may delay. On a follower, PatienceRule limits the wait for a silent leader.
- * 5. The server's core gets this advice, and decides (raft-health.cc, raft-succession.cc).
+ * 5. The server's core gets this advice, and decides (raft::ElectionAdvice).
  */
 namespace ns3::leadership
 {

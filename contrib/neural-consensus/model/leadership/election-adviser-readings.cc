@@ -110,7 +110,8 @@ ElectionAdviser::MarkVoters()
     for (const uint32_t peer : m_monitor->GetWatched())
     {
         m_estimate->Peer(peer).votes = !core || core->GetMembership().IsVoter(peer);
-        m_estimate->Peer(peer).hasLied = core && core->HasProofAgainst(peer);
+        m_estimate->Peer(peer).hasLied =
+            core && core->GetAdvice().GetOpinions().HasProofAgainst(peer);
     }
 }
 

@@ -104,7 +104,10 @@ class ElectionAdviser::Section : public HeartbeatSection
 };
 
 ElectionAdviser::ElectionAdviser()
-    : SuspicionSource("none")
+    : SuspicionSource("none"),
+      m_transfer([this](uint32_t successor, raft::TransferCause cause) {
+          return FindRaft()->AdviseTransfer(successor, cause);
+      })
 {
 }
 
@@ -148,9 +151,9 @@ ElectionAdviser::Install(Ptr<Node> node, Basis basis)
 }
 
 void
-ElectionAdviser::Advise(const Transfer& transfer)
+ElectionAdviser::TransferBy(Transfer transfer)
 {
-    m_transfer = transfer;
+    m_transfer = std::move(transfer);
 }
 
 void
@@ -163,7 +166,6 @@ ElectionAdviser::DoDispose()
     m_cpu = nullptr;
     m_disk = nullptr;
     m_stalls = nullptr;
-    m_transfer = nullptr;
     Object::DoDispose();
 }
 
@@ -297,13 +299,6 @@ ElectionAdviser::OpinionOf(uint32_t server) const
     }
     const leadership::ClusterEstimate& estimate = *m_estimate;
     detection::Opinion opinion = m_detector ? m_detector->OpinionOf(server) : detection::Opinion{};
-    if (server == m_monitor->GetHostId())
-    {
-        const leadership::Loss loss = estimate.OwnLoss(m_clock->Monotonic());
-        const bool isSlow =
-            loss.slowness > loss.silences + loss.crashRisk && m_basis != Basis::HEAP;
-        opinion.failureClass = isSlow ? FailureClass::SLOW : FailureClass::HEALTHY;
-    }
     const auto wait = m_waits.find(server);
     const auto record = estimate.Peers().find(server);
     opinion.overdue = record != estimate.Peers().end() &&
@@ -358,7 +353,7 @@ ElectionAdviser::OnTick()
     ReviewSuccessors(now);
     ReviewHold(now);
     m_backOff->WatchLeaders(*m_estimate, now);
-    if (m_estimate->Own().Leads() && m_transfer)
+    if (m_estimate->Own().Leads())
     {
         ConsiderTransfer(now);
     }
@@ -423,7 +418,11 @@ ElectionAdviser::ConsiderTransfer(Nanos now)
     }
     for (const uint32_t successor : advice.successors)
     {
-        if (m_transfer(successor))
+        using enum raft::TransferCause;
+        const leadership::Loss loss = estimate.OwnLoss(now);
+        const bool isSlow =
+            loss.slowness > loss.silences + loss.crashRisk && m_basis != Basis::HEAP;
+        if (m_transfer(successor, isSlow ? SLOWNESS : EXPECTED_OUTAGE))
         {
             m_backOff->OnTransfer(advice.motive, now);
             return;

@@ -9,9 +9,11 @@
 #include "ns3/event-id.h"
 #include "ns3/nstime.h"
 #include "ns3/object.h"
+#include "ns3/raft-types.h"
 #include "ns3/suspicion-source.h"
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <vector>
@@ -56,10 +58,13 @@ class ElectionAdviser : public Object, public detection::SuspicionSource
     /** Likewise, with the forecast and the reports of a detector of that node. */
     void Install(Ptr<Node> node, NeuralFailureDetector& detector);
 
-    /** For the own server, the class is `slow` if that is the main cause of its loss. */
     detection::Opinion OpinionOf(uint32_t server) const override;
 
-    void Advise(const Transfer& transfer) override;
+    /** Asks the own server to transfer leadership, and returns whether it begins to. */
+    using Transfer = std::function<bool(uint32_t successor, raft::TransferCause cause)>;
+
+    /** Replaces RaftApplication::AdviseTransfer(), for a real server. */
+    void TransferBy(Transfer transfer);
 
   protected:
     void DoDispose() override;

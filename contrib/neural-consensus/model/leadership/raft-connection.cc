@@ -29,13 +29,6 @@ HealthIn(const detection::Opinion& opinion)
     return opinion.suspected || opinion.overdue ? raft::Health::CRASHED : raft::Health::HEALTHY;
 }
 
-raft::Health
-CauseOfTransfer(uint32_t server, const detection::SuspicionSource& source)
-{
-    const bool isSlow = source.OpinionOf(server).failureClass == detection::FailureClass::SLOW;
-    return isSlow ? raft::Health::SLOW : raft::Health::PRE_FAILURE;
-}
-
 void
 ConnectToRaft(RaftApplication& server, detection::SuspicionSource& source)
 {
@@ -45,9 +38,6 @@ ConnectToRaft(RaftApplication& server, detection::SuspicionSource& source)
     }
     source.Listen([&server](uint32_t peer, const detection::Opinion& opinion) {
         server.TakeOpinion({peer, HealthIn(opinion), opinion.round});
-    });
-    source.Advise([&server, &source](uint32_t successor) {
-        return server.AdviseTransfer(successor, CauseOfTransfer(server.GetServerId(), source));
     });
 }
 

@@ -12,19 +12,12 @@ namespace ns3::leadership
 raft::Health HealthIn(const detection::Opinion& opinion);
 
 /**
- * Tells a server the opinions of a source from now on, and lets the source ask for transfers.
+ * Tells a server the opinions of a source from now on.
  * The server also learns which servers watch each possible leader.
  * @param server that has an election policy
  * @param source a classical detector, or the ElectionAdviser of a neural one
  */
 void ConnectToRaft(RaftApplication& server, detection::SuspicionSource& source);
-
-/**
- * @param server whose own opinion the source is asked for
- * @param source that asks for a transfer
- * @return the cause of that transfer
- */
-raft::Health CauseOfTransfer(uint32_t server, const detection::SuspicionSource& source);
 
 } // namespace ns3::leadership
 

@@ -61,6 +61,16 @@ ElectionPolicy::NamesSuccessors() const
     return false;
 }
 
+const char*
+ElectionPolicy::WhyTransfer(TransferCause cause) const
+{
+    if (cause == TransferCause::SLOWNESS)
+    {
+        return WhyReplace(Health::SLOW);
+    }
+    return WhyReplace(Health::PRE_FAILURE) ? "the leader expects a pause or a failure" : nullptr;
+}
+
 HealthPolicy::HealthPolicy(std::set<Health> replace, std::set<Health> avoid)
     : m_replace(std::move(replace)),
       m_avoid(std::move(avoid))

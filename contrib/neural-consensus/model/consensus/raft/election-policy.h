@@ -50,6 +50,9 @@ class ElectionPolicy
 
     /** @return whether leaders publish an order of successors, which replaces PlaceInRange() */
     virtual bool NamesSuccessors() const;
+
+    /** @return why a leader follows an advice to transfer; null if WhyReplace() keeps such a one */
+    const char* WhyTransfer(TransferCause cause) const;
 };
 
 /** Replaces and avoids servers by what is thought of them; who stands first is left to chance. */

@@ -141,8 +141,11 @@ RaftCore::Step(const Event& event)
     }
     else if (const auto* transfer = std::get_if<TransferLeadership>(&event.what))
     {
-        transfer->cause == Health::HEALTHY ? OnTransfer(transfer->target)
-                                           : ReviewOwnLead(*transfer);
+        OnTransfer(transfer->target, false);
+    }
+    else if (const auto* advised = std::get_if<AdvisedTransfer>(&event.what))
+    {
+        Make(m_advice.ReviewTransfer(*advised));
     }
     else if (const auto* opinion = std::get_if<Opinion>(&event.what))
     {
@@ -150,7 +153,7 @@ RaftCore::Step(const Event& event)
     }
     else if (const auto* preference = std::get_if<Preference>(&event.what))
     {
-        m_preference = preference->servers;
+        m_advice.OnPreference(*preference);
     }
     else
     {
@@ -164,8 +167,9 @@ RaftCore::Step(const Event& event)
             Replicate(peer);
         }
     }
-    ReviewSuccession();
-    ReviewLeader();
+    Make(m_advice.ReviewSuccession());
+    Make(m_advice.ReviewTurn());
+    Make(m_advice.ReviewLeader());
     CompleteWrite();
     DeliverCommitted();
     m_update.deadline = NextDeadline();
@@ -186,9 +190,9 @@ RaftCore::OnTick()
     {
         OnElectionTimeout();
     }
-    else if (m_now >= m_standDeadline)
+    else
     {
-        StandAgainstLeader();
+        Make(m_advice.StandAgainstLeader());
     }
     const bool asks = m_role == Role::PRE_CANDIDATE || m_role == Role::CANDIDATE;
     if (asks && m_now >= m_voteRetryDeadline)
@@ -239,7 +243,8 @@ RaftCore::OnReceive(const Message& message)
 const char*
 RaftCore::WhyIgnoreLiar(const Message& message) const
 {
-    if (!HasProofAgainst(message.from) || ComesFromLeader(message.body) || !CanDoWithoutLiars())
+    if (!m_advice.GetOpinions().HasProofAgainst(message.from) || ComesFromLeader(message.body) ||
+        !m_advice.CanDoWithoutLiars())
     {
         return nullptr;
     }
@@ -290,7 +295,7 @@ RaftCore::AdoptTerm(Term term)
 {
     m_term = term;
     m_vote = NO_SERVER;
-    m_agreedAt.reset();
+    m_advice.OnNewTerm();
     MarkHardState();
 }
 
@@ -397,12 +402,11 @@ RaftCore::NextDeadline() const
         return std::min(m_heartbeatDeadline, m_paceDeadline);
     case Role::PRE_CANDIDATE:
     case Role::CANDIDATE:
-        return std::min(
-            {m_electionDeadline, m_standDeadline, m_successionDeadline, m_voteRetryDeadline});
+        return std::min({m_electionDeadline, m_advice.GetDeadline(), m_voteRetryDeadline});
     case Role::FOLLOWER:
         break;
     }
-    return std::min({m_electionDeadline, m_standDeadline, m_successionDeadline});
+    return std::min(m_electionDeadline, m_advice.GetDeadline());
 }
 
 Role

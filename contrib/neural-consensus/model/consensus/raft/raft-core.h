@@ -1,6 +1,7 @@
 #ifndef RAFT_CORE_H
 #define RAFT_CORE_H
 
+#include "election-advice.h"
 #include "raft-config.h"
 #include "raft-events.h"
 #include "raft-log.h"
@@ -12,7 +13,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -39,6 +39,9 @@ class RaftCore
      * @throws std::invalid_argument naming the setting, or what on stable storage makes no sense
      */
     RaftCore(Config config, DurableState durable);
+
+    RaftCore(const RaftCore&) = delete; // its advice refers to it
+    RaftCore& operator=(const RaftCore&) = delete;
 
     /**
      * Takes one event. The first one must be a Tick, which starts the election timer.
@@ -71,21 +74,13 @@ class RaftCore
     bool IsTransferring() const;
     /** @return the server to which it transfers leadership, while it does */
     ServerId GetTransferee() const;
-    /** @return whether it has a policy, and its detector finds a server crashed or cut off */
-    bool Suspects(ServerId id) const;
-    /** @return whether it has a policy, and a proof that a server is byzantine */
-    bool HasProofAgainst(ServerId id) const;
 
-    /**
-     * @return what is thought of a server, this one included; healthy unless told otherwise, and
-     *         byzantine in place of that once it is proven to lie
-     */
+    /** @return what the server has made of its detector's opinions */
+    const ElectionAdvice& GetAdvice() const;
+    /** @return as Opinions::HealthOf() */
     Health HealthOf(ServerId id) const;
     /** @return whether its log lacks entries that a leader said were committed */
     bool IsBehind() const;
-
-    /** @return the order that this server publishes as the leader, or else has heard last */
-    const Succession& GetSuccession() const;
 
     /** @return the latest write known to be on stable storage, 0 for none */
     uint64_t GetDurableTicket() const;
@@ -93,6 +88,8 @@ class RaftCore
     Index GetDurableIndex() const;
 
   private:
+    friend class ElectionAdvice; // which has only a const reference
+
     /** A write that was asked for and is not yet known to be done. */
     struct PendingWrite
     {
@@ -180,52 +177,12 @@ class RaftCore
     const char* WhyNoVote(ServerId candidate, const RequestVote& request) const;
     void OnRequestVoteReply(const Message& message, const RequestVoteReply& reply);
 
-    // raft-health.cc: what opinions lead to
+    // raft-advice.cc
+    void Make(const Move& move);
     void OnOpinion(const Opinion& opinion);
-    Duration DrawDelayAgainstLeader() const;
-    const char* WhyReplace(ServerId leader) const;
-    const char* WhyShun(ServerId server) const; // for proven lies, whatever else is thought of it
-    const char* WhyAvoid(ServerId server) const;
-    const char* WhySpare(ServerId server) const;
-    bool CanDoWithoutLiars() const;
-    const char* WhyIgnoreForHealth(ServerId candidate, const RequestVote& request) const;
-    void ReviewLeader();
-    void StandAgainstLeader();
-    bool MayLeaderRetire() const;
-    void YieldTo(ServerId candidate, const RequestVote& request);
-    void ReviewFollowers();
-    bool CanSpare(const Peer& peer) const;
     void NoteDissent(const Message& message);
-    bool HasDissented(const Peer& peer) const;
-    const char* WhyRetire(Health advised) const;
-    const char* WhyStay(const Peer* successor) const;
-    void ReviewOwnLead(const TransferLeadership& advice = {});
-
-    // raft-resignation.cc: a leader whose transfers fail
+    void ReviewFollowers();
     void OnTransferTimeout();
-    bool CanOthersElect() const;
-    const Peer* FindMostAdvanced() const;
-    void Resign(ServerId successor);
-
-    // raft-succession.cc: elections by the order that the leader has published
-    bool NamesSuccessors() const;
-    Duration LeastTenure() const;
-    void MeasureRoundTrip(Peer& peer, Index acknowledged);
-    void NoteOwnElection();
-    void PublishSuccession();
-    bool HasOrder() const;
-    std::size_t PlaceInOrder(ServerId id) const;
-    bool IsFresh(TimePoint preVote) const;
-    const Dissent* DissentOf(const Peer& peer) const;
-    bool HaveObserversGivenUp() const;
-    Duration ToleratedSilence() const;
-    const char* WhyGiveUp() const;
-    bool HasAgreedToElection() const;
-    bool HasSupport() const;
-    int64_t CountTurnsBefore() const;
-    bool IsElectionLost() const;
-    TimePoint ScheduleRetry();
-    void ReviewSuccession();
 
     // raft-replication.cc: the leader's side
     void OnPropose(const Payload& command);
@@ -318,14 +275,14 @@ class RaftCore
     void RebaseMemberships();
     void UpdatePeers();
     void FollowCatchUp(Peer& peer);
-    void OnTransfer(ServerId target);
+    void OnTransfer(ServerId target, bool isAdvised);
     const char* WhyNoTransfer(ServerId target) const;
-    const Peer* FindHeir() const;
     void HandOver(ServerId target);
     void StepDownIfRemoved();
     void OnTimeoutNow(const Message& message);
 
     Config m_config;
+    ElectionAdvice m_advice{*this};
 
     // Persistent state (figure 2), as it is once the open writes are done.
     Term m_term{0};
@@ -345,9 +302,6 @@ class RaftCore
     std::optional<IncomingSnapshot> m_incoming; //!< follower
     bool m_disruptLeader{false};                //!< candidate at the leader's own wish
     Index m_heardCommitIndex{0};                //!< the leader's, as it last said
-    std::map<ServerId, Health> m_health;        //!< of all that a detector holds unhealthy
-    std::map<ServerId, Duration> m_rounds;      //!< as the last opinion on each told
-    std::set<ServerId> m_liars;                 //!< proven in this life
 
     // Leader.
     Index m_termStart{0}; //!< index of this term's first entry
@@ -361,9 +315,7 @@ class RaftCore
     bool m_leaseRevoked{false};
     ServerId m_transferee{NO_SERVER};
     TimePoint m_transferDeadline{};
-    TimePoint m_mayRetireAt{};   //!< from when on it may hand over because of its own health
-    bool m_isOwnTransfer{false}; //!< the last transfer was not asked for by an operator
-    int m_failedTransfers{0};    //!< own ones in a row
+    bool m_isAdvisedTransfer{false}; //!< the last transfer was not asked for by an operator
 
     // Stable storage.
     uint64_t m_lastTicket{0};
@@ -383,27 +335,7 @@ class RaftCore
     TimePoint m_boundUntil{TimePoint::min()}; //!< by what it may have promised before it started
     std::optional<TimePoint> m_heardAt; //!< latest word from a leader; it was promised time then
     ServerId m_heardFrom{NO_SERVER};    //!< that leader, if known
-    TimePoint m_ledUntil{TimePoint::min()};      //!< when this server last stopped leading
-    TimePoint m_standDeadline{TimePoint::max()}; //!< follower: stands against its leader
-    bool m_hasYielded{false}; //!< to another pre-candidate, since it last heard from a leader
-    TimePoint m_mayStandAt{}; //!< from when on it may do so again
-    Term m_askedLeaderIn{0};  //!< the last term in which it left it to the leader to hand over
-    bool m_asksLeader{false}; //!< pre-candidate: does so now
-    TimePoint m_abstainsUntil{TimePoint::min()}; //!< it has resigned, and is no candidate till then
-
-    // Succession. It only sets times, so any values keep the cluster safe.
-    std::vector<ServerId> m_preference;   //!< as the host told last
-    Succession m_succession;              //!< outlives its term, until a leader publishes another
-    TimePoint m_orderExpires{};           //!< a while after this server last led or heard a leader
-    std::optional<TimePoint> m_electedAt; //!< last; nothing once it has heard another leader
-    TimePoint m_ignoresOrderUntil{TimePoint::min()};
-    ServerId m_lastLeader{NO_SERVER};        //!< that leader, which may be this server
-    Term m_ledTerm{0};                       //!< its term; at most m_term
-    TimePoint m_trustedAt{TimePoint::min()}; //!< last message of a leader that it would not replace
-    std::optional<TimePoint> m_agreedAt;     //!< when it last asked for a pre-vote or granted one
-    std::optional<TimePoint> m_supportedAt;  //!< pre-candidate: since when a majority backs it
-    std::optional<TimePoint> m_retryAt;      //!< in a term without a leader: when it asks again
-    TimePoint m_successionDeadline{TimePoint::max()}; //!< above m_now after each step
+    TimePoint m_ledUntil{TimePoint::min()}; //!< when this server last stopped leading
 
     // Result of a step, and memory kept from one step for the next.
     Update m_update;

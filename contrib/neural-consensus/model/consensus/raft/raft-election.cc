@@ -23,7 +23,7 @@ void
 RaftCore::ResetElectionTimer()
 {
     m_electionDeadline = m_now + m_config.electionTimeoutMin + DrawCandidacyDelay();
-    if (m_now < m_ignoresOrderUntil)
+    if (m_advice.IgnoresOrder())
     {
         m_electionDeadline += m_config.electionTimeoutMax - m_config.electionTimeoutMin;
     }
@@ -32,7 +32,7 @@ RaftCore::ResetElectionTimer()
 bool
 RaftCore::MayStand() const
 {
-    if (m_now < m_abstainsUntil)
+    if (m_advice.Abstains())
     {
         return false;
     }
@@ -127,7 +127,7 @@ RaftCore::RequestVotes()
     const bool preVote = m_role == Role::PRE_CANDIDATE;
     if (preVote)
     {
-        m_agreedAt = m_now;
+        m_advice.OnPreVote();
     }
     RequestVote request;
     request.lastLogIndex = m_log.GetLastIndex();
@@ -162,7 +162,7 @@ RaftCore::CountVotes()
     {
         BecomeLeader();
     }
-    else if (!HasOrder() && !HasPromised() && !(m_asksLeader && MayLeaderRetire()))
+    else if (!m_advice.HasOrder() && !HasPromised() && !m_advice.WaitsForTransfer())
     {
         // Its own vote is bound by its promise, as any other.
         StartElection("a majority would vote for it (9.6)", false);
@@ -172,7 +172,7 @@ RaftCore::CountVotes()
 void
 RaftCore::BecomeLeader()
 {
-    NoteOwnElection();
+    m_advice.OnElected();
     m_role = Role::LEADER;
     m_leader = m_config.id;
     m_leaseRevoked = m_clockBehind;
@@ -189,15 +189,12 @@ RaftCore::BecomeLeader()
         peer.nextIndex = m_log.GetLastIndex() + 1;
         peer.heardAt = m_now;
         // Clients that are told ask at once, so their entries must not wait for a probe's answer.
-        peer.state = NamesSuccessors() ? ProgressState::REPLICATE : ProgressState::PROBE;
+        peer.state = m_advice.NamesSuccessors() ? ProgressState::REPLICATE : ProgressState::PROBE;
     }
-    m_lastLeader = m_leader;
-    m_ledTerm = m_term;
     // Entries of earlier terms commit only under one of this term (section 5.4.2), so there has to
     // be one even if no client asks (section 8; dissertation 6.4).
     m_termStart = AppendToLog(Entry{m_term, EntryType::NOOP, nullptr});
     m_heartbeatDeadline = m_now + m_config.heartbeatInterval;
-    m_mayRetireAt = m_now + LeastTenure();
     m_queueWindow = UINT64_MAX;
     m_keptUpAt = m_now;
     NoteBroadcast();
@@ -214,7 +211,7 @@ TimePoint
 RaftCore::PromisedUntil() const
 {
     // Who would replace the leader itself is bound for as long only as leases need it (6.4.1).
-    const Duration span = WhyGiveUp() ? LeastPromise() : ToleratedSilence();
+    const Duration span = m_advice.WhyGiveUp() ? LeastPromise() : m_advice.ToleratedSilence();
     return m_heardAt ? std::max(*m_heardAt + span, m_boundUntil) : TimePoint::min();
 }
 
@@ -231,7 +228,8 @@ RaftCore::WhyIgnore(const Message& message) const
     // What was promised to a leader outlives its term: another message may have raised the own.
     const bool undecided = request && !request->preVote && message.term == m_term &&
                            m_vote == NO_SERVER && m_leader == NO_SERVER;
-    if (const char* unfit = request ? WhyIgnoreForHealth(message.from, *request) : nullptr)
+    if (const char* unfit =
+            request ? m_advice.WhyIgnoreVoteRequest(message.from, *request) : nullptr)
     {
         return unfit;
     }
@@ -240,7 +238,7 @@ RaftCore::WhyIgnore(const Message& message) const
     {
         return nullptr; // requests of an earlier term are answered, so that they learn of ours
     }
-    if (!request->preVote && message.term == m_term + 1 && HasAgreedToElection())
+    if (!request->preVote && message.term == m_term + 1 && m_advice.HasAgreedToElection())
     {
         return nullptr;
     }
@@ -298,8 +296,8 @@ RaftCore::OnPreVote(const Message& message, const RequestVote& request)
         return;
     }
     SendInTerm(message.from, message.term, RequestVoteReply{true, true}, 0);
-    m_agreedAt = m_now;
-    YieldTo(message.from, request);
+    m_advice.OnPreVote();
+    Make(m_advice.YieldTo(message.from, request));
 }
 
 const char*
@@ -340,7 +338,7 @@ RaftCore::OnRequestVoteReply(const Message& message, const RequestVoteReply& rep
     {
         return; // no member any more, or repeated or contradicting itself: the first answer stands
     }
-    if (preVote && HasOrder())
+    if (preVote && m_advice.HasOrder())
     {
         // All are asked again and again, since logs and opinions change while it awaits its turn.
         peer->grantedAt = reply.granted ? std::optional(m_now) : std::nullopt;

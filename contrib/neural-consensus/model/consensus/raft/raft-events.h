@@ -78,8 +78,13 @@ struct ChangeMembership
 struct TransferLeadership
 {
     ServerId target{NO_SERVER}; //!< a voter, or NO_SERVER for the one whose log is longest
-    //! Unless HEALTHY, a detector asks and not an operator: the policy has to replace such a leader
-    Health cause{Health::HEALTHY};
+};
+
+/** A detector finds that another server would lead better. The policy may keep the leader. */
+struct AdvisedTransfer
+{
+    ServerId target{NO_SERVER};
+    TransferCause cause{TransferCause::EXPECTED_OUTAGE};
 };
 
 /** A failure detector changed its mind about a server, which may be this one. */
@@ -111,6 +116,7 @@ struct Event
                  Compact,
                  ChangeMembership,
                  TransferLeadership,
+                 AdvisedTransfer,
                  Opinion,
                  Preference>
         what;

@@ -16,13 +16,7 @@ RaftCore::HearFromLeader(ServerId leader, const char* reason)
     }
     m_heardAt = m_now;
     m_heardFrom = leader;
-    m_hasYielded = false;
-    m_electedAt.reset();
-    m_ignoresOrderUntil = m_abstainsUntil = TimePoint::min();
-    m_lastLeader = m_leader;
-    m_ledTerm = m_term;
-    m_orderExpires = m_now + m_config.electionTimeoutMin + m_config.electionTimeoutMax;
-    m_trustedAt = WhyReplace(leader) ? m_trustedAt : m_now;
+    m_advice.OnLeaderHeard();
     ResetElectionTimer();
 }
 
@@ -104,10 +98,7 @@ RaftCore::OnAppendEntries(const Message& message, const AppendEntries& append)
     }
     HearFromLeader(message.from, "AppendEntries from the leader of the term (5.2)");
     m_heardCommitIndex = append.commitIndex;
-    if (!append.succession.order.empty() && NamesSuccessors())
-    {
-        m_succession = append.succession;
-    }
+    m_advice.OnSuccession(append.succession);
     // What the log has compacted away is committed, and so the same in the leader's.
     const bool compacted = append.prevLogIndex < m_log.GetBaseIndex();
     if (!compacted && (append.prevLogIndex > m_log.GetLastIndex() ||
@@ -117,7 +108,7 @@ RaftCore::OnAppendEntries(const Message& message, const AppendEntries& append)
         return;
     }
     StoreEntries(append);
-    if (m_role == Role::PRE_CANDIDATE && HasOrder() && !append.entries.empty() &&
+    if (m_role == Role::PRE_CANDIDATE && m_advice.HasOrder() && !append.entries.empty() &&
         HealthOf(m_leader) == Health::CRASHED)
     {
         RequestVotes(); // the leader's last entries were still on their way when it asked

@@ -45,7 +45,9 @@ RaftCore::HasLostQuorum() const
     return !IsMajority([&](const Peer& peer) {
         // Successors take over at once from a leader that steps down, so a suspicion is enough.
         const Duration silence = m_now - peer.heardAt;
-        const bool isGone = NamesSuccessors() && Suspects(peer.id) && WhyReplace(peer.id) &&
+        const Opinions& opinions = m_advice.GetOpinions();
+        const bool isGone = m_advice.NamesSuccessors() && opinions.Suspects(peer.id) &&
+                            opinions.WhyReplace(peer.id) &&
                             silence > 2 * m_config.heartbeatInterval + peer.roundTrip;
         return silence < patience && !isGone;
     });

@@ -8,7 +8,7 @@
 // removal is committed. Unknown servers get votes and are followed, since a list of members may be
 // out of date. A transfer fails electionTimeoutMin after its start or after the last commit, and
 // the leader stays.
-// Only transfers that it has begun by itself can make it step down (raft-resignation.cc).
+// Only transfers that it has begun by itself can make it step down (ElectionAdvice).
 
 #include "raft-core.h"
 
@@ -186,11 +186,11 @@ RaftCore::FollowCatchUp(Peer& peer)
 }
 
 void
-RaftCore::OnTransfer(ServerId target)
+RaftCore::OnTransfer(ServerId target, bool isAdvised)
 {
-    if (m_role == Role::LEADER && target == NO_SERVER && FindHeir())
+    if (m_role == Role::LEADER && target == NO_SERVER && m_advice.FindSuccessor())
     {
-        target = FindHeir()->id;
+        target = m_advice.FindSuccessor()->id;
     }
     if (const char* refusal = WhyNoTransfer(target))
     {
@@ -198,7 +198,7 @@ RaftCore::OnTransfer(ServerId target)
         return;
     }
     m_transferee = target;
-    m_isOwnTransfer = false;
+    m_isAdvisedTransfer = isAdvised;
     m_transferDeadline = m_now + m_config.electionTimeoutMin;
     ChooseWhoYields();
     if (FindPeer(target)->matchIndex == m_log.GetLastIndex())
@@ -227,40 +227,20 @@ RaftCore::WhyNoTransfer(ServerId target) const
     {
         return "the server to hand over to is no other voter";
     }
-    if (HasProofAgainst(target))
+    const Opinions& opinions = m_advice.GetOpinions();
+    if (opinions.HasProofAgainst(target))
     {
         return "the server to hand over to has lied";
     }
-    return Suspects(target) && !HasDissented(*peer) ? "the server to hand over to is suspected"
-                                                    : nullptr;
+    return opinions.Suspects(target) && !m_advice.HasDissented(*peer)
+               ? "the server to hand over to is suspected"
+               : nullptr;
 }
 
 ServerId
 RaftCore::GetTransferee() const
 {
     return m_transferee;
-}
-
-const Peer*
-RaftCore::FindHeir() const
-{
-    // The healthiest voter. Of several the first successor, if there is an order. Otherwise one
-    // that would lead, and then the one whose log is longest.
-    const auto merit = [this](const Peer& peer) {
-        return std::make_tuple(HealthOf(peer.id) == Health::HEALTHY,
-                               m_succession.order.size() - PlaceInOrder(peer.id),
-                               HasDissented(peer),
-                               peer.matchIndex);
-    };
-    const Peer* best = nullptr;
-    for (const Peer& peer : m_peers)
-    {
-        if (peer.voter && !HasProofAgainst(peer.id) && (!best || merit(peer) > merit(*best)))
-        {
-            best = &peer;
-        }
-    }
-    return best;
 }
 
 void
@@ -280,7 +260,7 @@ RaftCore::StepDownIfRemoved()
         return;
     }
     // It has managed the cluster until its own removal was committed (4.2.2).
-    if (const Peer* heir = FindHeir())
+    if (const Peer* heir = m_advice.FindSuccessor())
     {
         HandOver(heir->id);
     }

@@ -90,12 +90,12 @@ RaftCore::OnHeartbeatTimeout()
     {
         m_heartbeatDeadline = m_now + m_config.heartbeatInterval; // late: don't burst
     }
-    PublishSuccession();
+    m_advice.PublishSuccession();
     ReviewWindows();
     StartRound();
     ReplicateAll();
     ReviewFollowers();
-    ReviewOwnLead();
+    Make(m_advice.ReviewOwnLead());
 }
 
 void
@@ -126,7 +126,7 @@ RaftCore::SendHeartbeat(Peer& peer)
     append.prevLogTerm = m_log.GetTerm(append.prevLogIndex);
     append.commitIndex = m_commitIndex;
     append.round = m_round;
-    append.succession = m_succession;
+    append.succession = m_advice.GetSuccession();
     peer.sentIndex = std::max(peer.sentIndex, append.prevLogIndex);
     Send(peer.id, std::move(append), 0);
 }
@@ -343,7 +343,7 @@ RaftCore::RaiseMatch(Peer& peer, Index index)
     peer.nextIndex = std::max(peer.nextIndex, index + 1);
     if (peer.state == ProgressState::REPLICATE)
     {
-        MeasureRoundTrip(peer, index);
+        peer.roundTrip = m_advice.UpdatedRoundTrip(peer, index);
         NoteDelivery(peer, peer.sent.Acknowledge(index));
     }
     if (peer.snapshotTakenAt && m_log.GetLastIndex() - index < peer.leastLag)

@@ -56,6 +56,13 @@ enum class Health : uint8_t
     SLOW = 5
 };
 
+/** Why a leader is advised to transfer leadership. */
+enum class TransferCause : uint8_t
+{
+    SLOWNESS,       //!< requests take longer under it
+    EXPECTED_OUTAGE //!< it is about to pause or to fail
+};
+
 /** What an entry asks of the state machine. */
 enum class EntryType : uint8_t
 {

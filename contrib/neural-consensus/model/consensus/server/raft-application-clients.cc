@@ -254,7 +254,7 @@ bool
 RaftApplication::HandOver(uint32_t to)
 {
     const bool stays = m_core && m_core->GetRole() == raft::Role::LEADER && to == GetServerId();
-    const bool hasBegun = !stays && Transfer({to});
+    const bool hasBegun = !stays && Transfer({raft::TransferLeadership{to}});
     if (stays || hasBegun)
     {
         m_operatorsChoice = stays ? to : m_core->GetTransferee();
@@ -270,13 +270,13 @@ RaftApplication::GetOperatorsChoice(Time within) const
 }
 
 bool
-RaftApplication::Transfer(const raft::TransferLeadership& transfer)
+RaftApplication::Transfer(Work transfer)
 {
     if (!m_core || m_stepping || m_cpu->IsPaused() || m_core->IsTransferring())
     {
         return false;
     }
-    Feed({transfer});
+    Feed(std::move(transfer));
     return m_core && m_core->IsTransferring();
 }
 

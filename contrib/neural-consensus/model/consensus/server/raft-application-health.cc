@@ -64,9 +64,9 @@ RaftApplication::TakeOpinion(const Opinion& opinion)
 }
 
 bool
-RaftApplication::AdviseTransfer(uint32_t successor, Health cause)
+RaftApplication::AdviseTransfer(uint32_t successor, TransferCause cause)
 {
-    return Transfer({successor, cause});
+    return Transfer({AdvisedTransfer{successor, cause}});
 }
 
 void

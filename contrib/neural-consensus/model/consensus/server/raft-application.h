@@ -125,10 +125,10 @@ class RaftApplication : public ReplicaApplication
      * Another server would lead better. If this one leads and its policy agrees, it transfers
      * leadership.
      * @param successor that server
-     * @param cause PRE_FAILURE before a pause or a failure, or SLOW
+     * @param cause of the advice
      * @return whether it has begun to
      */
-    bool AdviseTransfer(uint32_t successor, raft::Health cause);
+    bool AdviseTransfer(uint32_t successor, raft::TransferCause cause);
 
     void TellPeer(uint32_t peer, evidence::Digest& digest) override;
     void ListenToPeer(uint32_t peer, const evidence::Digest& digest) override;
@@ -232,7 +232,7 @@ class RaftApplication : public ReplicaApplication
     void NoteForSecondVoice(const Work& work);
 
     // raft-application-health.cc: what is thought of servers
-    bool Transfer(const raft::TransferLeadership& transfer);
+    bool Transfer(Work transfer);
     void FollowHandOver();
 
     /** A client that waits for the entry at an index. */

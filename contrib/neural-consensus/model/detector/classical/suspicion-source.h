@@ -58,17 +58,6 @@ class SuspicionSource
     /** @return what it thinks of a peer now; trust in a peer that it does not watch */
     virtual Opinion OpinionOf(uint32_t peer) const = 0;
 
-    /** Asks the observer's server to transfer leadership; returns whether it begins to. */
-    using Transfer = std::function<bool(uint32_t heir)>;
-
-    /**
-     * The observer's server elects by this source, which may ask it to transfer leadership. The
-     * cause is a coming pause or failure, unless OpinionOf() the server itself is `slow`.
-     */
-    virtual void Advise(const Transfer& /* transfer */)
-    {
-    }
-
     /** @param listener called at every change from now on, in the order of Listen() */
     void Listen(Listener listener)
     {

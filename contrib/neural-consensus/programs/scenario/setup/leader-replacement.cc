@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "leader-replacement.h"
 
+#include "model/leadership/election-adviser.h"
 #include "model/leadership/raft-connection.h"
 
 #include "ns3/simulator.h"
@@ -43,11 +44,14 @@ LeaderReplacement::Listen(uint32_t observer, detection::SuspicionSource& detecto
         m_health[peer][observer] = leadership::HealthIn(opinion);
         Consider();
     });
-    detector.Advise([this, observer, &detector](uint32_t successor) {
-        return Simulator::Now() >= m_next && Leader() == observer && MayLead(successor, observer) &&
-               m_policy->WhyReplace(leadership::CauseOfTransfer(observer, detector)) &&
-               Transfer(observer, successor);
-    });
+    if (auto* adviser = dynamic_cast<ElectionAdviser*>(&detector))
+    {
+        adviser->TransferBy([this, observer](uint32_t successor, raft::TransferCause cause) {
+            return Simulator::Now() >= m_next && Leader() == observer &&
+                   MayLead(successor, observer) && m_policy->WhyTransfer(cause) &&
+                   Transfer(observer, successor);
+        });
+    }
 }
 
 /** @return whether the leader begins to transfer leadership */

@@ -232,7 +232,7 @@ RaftOperator::TryTransfer(RaftApplication& leader, RaftOperationOutcome& outcome
     }
     if (!leader.HandOver(target))
     {
-        outcome.failure = core.Suspects(target)
+        outcome.failure = core.GetAdvice().GetOpinions().Suspects(target)
                               ? "the leader suspects server " + std::to_string(target)
                               : "there is no such voter besides the leader";
         return Progress::GIVEN_UP;
