@@ -48,7 +48,7 @@ Address::Resolve() const
     for (const auto& entry : udp::resolver(own).resolve(host, port, udp::resolver::flags(), error))
     {
         auto& all = found.endpoints;
-        if (all.size() < MOST && std::find(all.begin(), all.end(), entry.endpoint()) == all.end())
+        if (all.size() < MOST && !std::ranges::contains(all, entry.endpoint()))
         {
             all.push_back(entry.endpoint());
         }
@@ -73,7 +73,7 @@ Ports::Ports(boost::asio::io_context& context, const Address& listen)
         };
         try
         {
-            if (std::none_of(m_strangers.begin(), m_strangers.end(), isAlike))
+            if (std::ranges::none_of(m_strangers, isAlike))
             {
                 Open(at, false); // fails if any process has the port, even one that would share it
                 m_strangers.push_back(Open(at, true));

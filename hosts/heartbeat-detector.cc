@@ -112,9 +112,8 @@ hd_forget(hd_peer* peer)
         return;
     }
     auto& peers = peer->observer->peers;
-    peers.erase(std::find_if(peers.begin(), peers.end(), [peer](const auto& each) {
-        return each.get() == peer;
-    }));
+    peers.erase(
+        std::ranges::find_if(peers, [peer](const auto& each) { return each.get() == peer; }));
 }
 
 void

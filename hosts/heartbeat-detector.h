@@ -27,7 +27,7 @@ extern "C"
 
     /**
      * @param detector as NAME[:key=value,...], like --detector of the programs: "neural",
-     *        "neural:mistakes=0.1", "fixed-timeout:timeout=2s"
+     *        "neural:false-positives=0.1", "fixed-timeout:timeout=2s"
      * @param period time between two heartbeats of a peer, above 0
      * @param error takes what is wrong, in a line, and has room for `size` bytes; may be null
      * @return null where something is wrong

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "recorder.h"
 
+#include "model/codec/format.h"
+
 #include <algorithm>
 #include <cctype>
 #include <sstream>
@@ -24,7 +26,7 @@ std::string
 Word(std::string name)
 {
     const auto isBlank = [](unsigned char each) { return std::isspace(each) != 0; };
-    std::replace_if(name.begin(), name.end(), isBlank, '_');
+    std::ranges::replace_if(name, isBlank, '_');
     return name.empty() ? "_" : name;
 }
 
@@ -109,7 +111,7 @@ Recorder::Number(const std::vector<std::string>& names)
     m_comment = "hosts";
     for (const auto& [name, number] : numbers)
     {
-        m_comment += ' ' + std::to_string(number) + '=' + name;
+        m_comment += ns3::Format(" {}={}", number, name);
     }
     for (const std::string& name : names)
     {

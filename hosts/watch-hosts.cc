@@ -155,7 +155,7 @@ ReadRecording(const Options& options)
     const std::string unit = boost::algorithm::to_lower_copy(options.size.substr(end));
     const std::map<std::string, double> units{{"kb", 1e3}, {"mb", 1e6}, {"gb", 1e9}};
     const auto number = ns3::codec::ParseAs<double>(options.size.substr(0, end));
-    if (units.count(unit) == 0 || !number || !(*number >= 1 && *number <= 1e6))
+    if (!units.contains(unit) || !number || !(*number >= 1 && *number <= 1e6))
     {
         throw std::invalid_argument("option --max-size=" + options.size +
                                     ": expected kB, MB or GB, such as 100MB");

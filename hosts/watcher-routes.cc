@@ -61,7 +61,7 @@ Watcher::Connect(Peer& peer, const Address::Found& found)
         {
             wanted.push_back(route->to);
         }
-        if (const auto place = std::find(wanted.begin(), wanted.end(), route->to);
+        if (const auto place = std::ranges::find(wanted, route->to);
             place != wanted.end() && !route->fails)
         {
             wanted.erase(place);
@@ -188,7 +188,7 @@ Watcher::TakeOtherKey(Peer& peer, const Route& route)
     const std::string& own = m_settings.key;
     const std::string bare = own.substr(0, own.find_last_not_of("\r\n") + 1);
     const std::array keys{bare, bare + '\n', bare + "\r\n", own + '\n'};
-    const bool isNear = std::any_of(keys.begin(), keys.end(), [&route](const std::string& key) {
+    const bool isNear = std::ranges::any_of(keys, [&route](const std::string& key) {
         return Seal(key).Read(route.bytes.data(), Message::SIZE).has_value();
     });
     TakeMisfit(peer, "key", isNear ? "its key differs by a line end" : "it has another key");
@@ -210,7 +210,7 @@ Watcher::HearStranger(Socket& socket)
     }
     for (const auto& peer : m_peers)
     {
-        if (peer->lookup.valid() || std::any_of(peer->routes.begin(), peer->routes.end(), isKnown))
+        if (peer->lookup.valid() || std::ranges::any_of(peer->routes, isKnown))
         {
             return; // it may have come before its socket
         }

@@ -151,7 +151,7 @@ Watcher::Take(Peer& peer, Route& route, std::size_t size)
     }
     // What was meant for another host was passed on by one that cannot sign.
     const auto isMeant = [&message](const auto& each) { return each->tag == message->receiver; };
-    if (!message || std::any_of(m_peers.begin(), m_peers.end(), isMeant))
+    if (!message || std::ranges::any_of(m_peers, isMeant))
     {
         ++m_refused;
         return;
@@ -188,8 +188,7 @@ Watcher::Take(Peer& peer, Route& route, std::size_t size)
     if (news.isAlive)
     {
         const auto isIt = [&route](const auto& each) { return each.get() == &route; };
-        std::iter_swap(peer.routes.begin(),
-                       std::find_if(peer.routes.begin(), peer.routes.end(), isIt));
+        std::iter_swap(peer.routes.begin(), std::ranges::find_if(peer.routes, isIt));
         peer.misfit.clear();
         TakeHeartbeat(peer, *message, news.missed, ArrivalOf(peer, route, now));
     }
@@ -280,7 +279,7 @@ void
 Watcher::Judge(Peer& peer, bool areRead)
 {
     boost::asio::post(m_context, [this, &peer, areRead] {
-        const bool none = std::all_of(peer.routes.begin(), peer.routes.end(), [](const auto& each) {
+        const bool none = std::ranges::all_of(peer.routes, [](const auto& each) {
             boost::system::error_code ignored;
             return each->socket.available(ignored) == 0;
         });
@@ -334,11 +333,11 @@ Watcher::KindOf(const Peer& peer, Nanos now) const
     {
         return "stopped"; // its host answers, and nobody listens there
     }
-    const bool isAlone =
-        m_peers.size() > 1 && std::all_of(m_peers.begin(), m_peers.end(), [&](const auto& each) {
-            const bool isSilent = each->suspected || now - each->heard > 2 * each->period;
-            return isSilent && !refuses(*each);
-        });
+    const bool isAlone = m_peers.size() > 1 && std::ranges::all_of(m_peers, [&](const auto& each) {
+                             const bool isSilent =
+                                 each->suspected || now - each->heard > 2 * each->period;
+                             return isSilent && !refuses(*each);
+                         });
     return isAlone ? "cut off" : "silent";
 }
 

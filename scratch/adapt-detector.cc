@@ -2,6 +2,7 @@
 //
 //   adapt-detector --model=neural --data=results/runs --out=adapted.ncm
 
+#include "model/codec/format.h"
 #include "model/codec/text-values.h"
 #include "model/detector/learning/fine-tuning.h"
 #include "model/detector/learning/forecast-trainer.h"
@@ -24,7 +25,6 @@
 #include <boost/program_options.hpp>
 #include <expected>
 #include <filesystem>
-#include <format>
 #include <iomanip>
 #include <iostream>
 #include <memory>
@@ -108,7 +108,7 @@ AdaptToHeartbeats(const AdaptOptions& options, StoredModel& model)
         options.tuning.fromScratch
             ? forecast::ForecastFromScratch(std::move(recordings), paths, training)
             : forecast::AdaptForecast(*model.forecast, std::move(recordings), paths, training);
-    return "adapted to " + std::to_string(options.heartbeats.size()) + " recording(s)";
+    return Format("adapted to {} recording(s)", options.heartbeats.size());
 }
 
 /** Without `wantsLabels`, the runs of folders get those that they have. */
@@ -275,7 +275,7 @@ AdaptToRuns(const AdaptOptions& options, const StoredModel& model, std::ostream&
             throw std::invalid_argument("--only=cluster: expected runs with states.csv, which a "
                                         "run writes with --observations --profile=vitals");
         }
-        done.push_back(runs > 0 ? std::format("trained its cluster network on {} run(s)", runs)
+        done.push_back(runs > 0 ? Format("trained its cluster network on {} run(s)", runs)
                                 : "kept its cluster network, since no run has states.csv and all "
                                   "features");
     }
@@ -289,13 +289,13 @@ AdaptToRuns(const AdaptOptions& options, const StoredModel& model, std::ostream&
                       : std::make_unique<TrainingProgress>(tuning.ClassifierTraining().epochs);
     const std::size_t windows =
         tuning.TuneClassifier(*LoadScorer(ModelFileIn(options.model), "cpu"), out, *observer);
-    done.push_back(std::format("adapted to {} windows of {:.1f} minutes with --known={}{}{}{}",
-                               windows,
-                               tuning.Minutes(),
-                               KnownNames()[static_cast<std::size_t>(settings.known)],
-                               settings.freezeEncoder ? " --freeze-encoder" : "",
-                               settings.fromScratch ? " --from-scratch" : "",
-                               rehearsed.empty() ? "" : " and a rehearsal"));
+    done.push_back(Format("adapted to {} windows of {:.1f} minutes with --known={}{}{}{}",
+                          windows,
+                          tuning.Minutes(),
+                          KnownNames()[static_cast<std::size_t>(settings.known)],
+                          settings.freezeEncoder ? " --freeze-encoder" : "",
+                          settings.fromScratch ? " --from-scratch" : "",
+                          rehearsed.empty() ? "" : " and a rehearsal"));
     return done;
 }
 

@@ -72,7 +72,7 @@ CheckFile(const std::string& path)
 {
     std::vector<std::size_t> lines;
     const std::vector<store::HistoryOperation> history = ReadHistory(path, &lines);
-    const auto answered = std::count_if(history.begin(), history.end(), [](const auto& operation) {
+    const auto answered = std::ranges::count_if(history, [](const auto& operation) {
         return operation.ret.has_value();
     });
     const auto violation = store::CheckLinearizability(history).violation;

@@ -2,6 +2,7 @@
 //
 //   evaluate-detector --model=results/model.ncm --data=results/test-runs --out=results/evaluation
 
+#include "model/codec/format.h"
 #include "model/detector/learning/calibrate.h"
 #include "model/detector/learning/evaluation-pictures.h"
 #include "model/detector/learning/evaluation-report.h"
@@ -115,7 +116,7 @@ std::vector<std::string>
 SplitsOf(const std::string& name)
 {
     const std::vector<std::string> all{"train", "validation", "test"};
-    if (name != "all" && std::find(all.begin(), all.end(), name) == all.end())
+    if (name != "all" && !std::ranges::contains(all, name))
     {
         throw std::invalid_argument("option --split is '" + name +
                                     "': expected train, validation, test or all");
@@ -129,7 +130,7 @@ std::vector<FailureClass>
 Name(const std::vector<Scores>& scores, const ClassOffsets& offsets)
 {
     std::vector<FailureClass> predicted(scores.size());
-    std::transform(scores.begin(), scores.end(), predicted.begin(), [&](const Scores& each) {
+    std::ranges::transform(scores, predicted.begin(), [&](const Scores& each) {
         return NameClass(each.probability, offsets);
     });
     return predicted;
@@ -208,8 +209,8 @@ EvaluateDetector(int argc, char* argv[])
     CheckOutputs(options);
     if (options.replicates.value > 1000000)
     {
-        throw std::invalid_argument("replicates is " + std::to_string(options.replicates.value) +
-                                    ": expected 0 to 1000000");
+        throw std::invalid_argument(
+            Format("replicates is {}: expected 0 to 1000000", options.replicates.value));
     }
     RequireInRange("report-price", options.reportPrice, 0.0, 1.0);
     const auto scorer = LoadScorer(options.model, options.device);

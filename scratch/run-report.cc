@@ -54,11 +54,11 @@ main(int argc, char* argv[])
         po::store(po::command_line_parser(argc, argv).options(all).positional(positions).run(),
                   values);
         po::notify(values);
-        if (values.count("version") > 0)
+        if (values.contains("version"))
         {
             throw ns3::VersionAsked();
         }
-        if (values.count("help") > 0)
+        if (values.contains("help"))
         {
             std::cout << options;
             return 0;

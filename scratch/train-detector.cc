@@ -2,6 +2,7 @@
 //
 //   train-detector --data=results/runs --out=results/model.ncm --history=results/history.csv
 
+#include "model/codec/format.h"
 #include "model/codec/input-file.h"
 #include "model/codec/json-text.h"
 #include "model/codec/text-lines.h"
@@ -79,9 +80,7 @@ Count(T& field)
 po::typed_value<double>*
 Real(double& field)
 {
-    std::ostringstream shown;
-    shown << field;
-    return po::value<double>(&field)->value_name("X")->default_value(field, shown.str());
+    return po::value<double>(&field)->value_name("X")->default_value(field, Format("{:g}", field));
 }
 
 po::typed_value<bool>*

@@ -6,6 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../contrib/neural-consensus"
 
 # By the last part of its path, what a folder may include besides itself. "ns3" stands for ns-3's own headers.
+# All folders may include format.h and nanoseconds.h.
 declare -A may=(
   # model/codec and model/environment
   [codec]=""
@@ -28,7 +29,7 @@ declare -A may=(
   [learning]="codec classical forecast neural stalls features diagnosis"
   [observer]="ns3 codec classical forecast neural host net features diagnosis"
   # model/faults and model/leadership
-  [leadership]="ns3 codec classical features forecast neural host server observer"
+  [leadership]="ns3 codec classical features forecast neural host raft server observer"
   [faults]="ns3 codec classical host net"
   [kinds]="ns3 faults"
   [byzantine]="ns3 raft tendermint evidence classical host server observer faults"
@@ -82,7 +83,7 @@ while IFS=: read -r file include; do
   folder=${folder##*/}
   header=${include##*/}
   to=${owner[$header]:-ns3}
-  if [ "$to" != "$folder" ] && ! grep -qw -- "$to" <<<"${may[$folder]}"; then
+  if [[ $to != "$folder" && $header != @(format|nanoseconds).h ]] && ! grep -qw -- "$to" <<<"${may[$folder]}"; then
     echo "$file includes $header of $to, which $folder may not use"
     failed=1
   fi

@@ -15,6 +15,7 @@ set(nc_headers
   topology/consensus-topology.h
   topology/topology-option.h
   model/codec/bytes.h
+  model/codec/nanoseconds.h
   model/consensus/plugin/consensus-protocol.h
   model/consensus/server/evidence-exchange.h
   model/consensus/server/mempool.h

@@ -21,7 +21,7 @@ MedianOf(const std::vector<int64_t>& values)
     {
         for (int64_t value : values)
         {
-            median.Add(PassMedian::Nanos(value));
+            median.Add(ns3::Nanos(value));
         }
         ++passes;
     } while (median.EndPass() && passes < 100);

@@ -5,9 +5,9 @@
 using namespace nctest;
 using namespace ns3;
 using namespace std::chrono_literals;
+using ns3::Nanos;
 using ns3::faults::FaultKind;
 using ns3::faults::FaultLog;
-using ns3::faults::Nanos;
 using Kind = Seen::Kind;
 
 namespace

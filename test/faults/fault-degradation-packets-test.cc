@@ -26,12 +26,6 @@ Play(std::vector<std::string> faults, uint32_t seed = 1, double seconds = 40)
     return RunCluster(options);
 }
 
-double
-InSeconds(faults::Nanos time)
-{
-    return time.count() * 1e-9;
-}
-
 } // namespace
 
 TEST(Degradation, EndsItsPauseWithACrashOfAnotherCause)
@@ -260,7 +254,7 @@ TEST(Degradation, DependsNeitherOnTrafficNorOnOtherFaults)
 
 TEST(Degradation, DiffersFromSeedToSeed)
 {
-    std::set<faults::Nanos> ends;
+    std::set<ns3::Nanos> ends;
     for (uint32_t seed = 1; seed <= 4; ++seed)
     {
         const ClusterRun run = Play({"degrade@1+10s:node=2,exact=1"}, seed, 2);

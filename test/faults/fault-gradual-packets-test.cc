@@ -20,7 +20,7 @@ PlayGradual(std::vector<std::string> faults, double seconds = 20)
 }
 
 faults::FaultLabel
-LabelAt(const ClusterRun& run, faults::Nanos t, uint32_t observer, uint32_t target)
+LabelAt(const ClusterRun& run, ns3::Nanos t, uint32_t observer, uint32_t target)
 {
     faults::LabelOptions options;
     options.servers = 5;

@@ -59,7 +59,7 @@ TEST(SlowDisk, InBoutsDelaysAcknowledgementsOfEntriesWhileABoutLastsAndNeverAHea
         Play({"slow-disk@5+85:node=follower,factor=200,bout=4s,gap=6s,exact=1"}, 20, 95);
     const uint32_t slow = run.Target();
     const uint32_t observer = slow == 1 ? 2 : 1;
-    const auto seconds = [](faults::Nanos time) { return time.count() * 1e-9; };
+    const auto seconds = [](ns3::Nanos time) { return time.count() * 1e-9; };
     double gapStart = 3; // before the fault
     int bouts = 0;
     int gaps = 0;
@@ -97,8 +97,8 @@ TEST(SlowDisk, TakesItsBoutsFromAStreamOfItsOwn)
     const std::string fault = "slow-disk@5+60:node=2,factor=200,bout=4s,gap=6s,exact=1";
     const ClusterRun quiet = Play({fault}, 0, 65);
     const ClusterRun busy = Play({fault, "slow-disk@6+50:node=2,factor=2,bout=1s,gap=1s"}, 20, 65);
-    std::vector<faults::Nanos> alone;
-    std::vector<faults::Nanos> together;
+    std::vector<ns3::Nanos> alone;
+    std::vector<ns3::Nanos> together;
     for (const faults::SymptomSpan& bout : quiet.log.symptoms)
     {
         alone.push_back(bout.span.start);

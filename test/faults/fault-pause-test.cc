@@ -27,7 +27,7 @@ PauseOptions()
 }
 
 std::string
-PauseLabelAt(const ClusterRun& run, faults::Nanos t, uint32_t observer, uint32_t target)
+PauseLabelAt(const ClusterRun& run, ns3::Nanos t, uint32_t observer, uint32_t target)
 {
     const faults::FaultLabeller labels(run.log, PauseOptions());
     const faults::FaultLabel label = labels.At(t, observer, target);
@@ -68,7 +68,7 @@ TEST(Pause, IsOverWhereTheProcessDies)
     EXPECT_EQ(PauseLabelAt(run, 7500ms, 1, 2), "crashed/process");
     EXPECT_EQ(PauseLabelAt(run, 9s, 1, 2), "healthy");
     EXPECT_EQ(PauseLabelAt(run, 9s, 2, 1), "healthy");
-    EXPECT_EQ(run.log.faults.at(0).span.end, faults::Nanos(7s)) << "faults.csv has what was so";
+    EXPECT_EQ(run.log.faults.at(0).span.end, ns3::Nanos(7s)) << "faults.csv has what was so";
 }
 
 TEST(Pause, IsSilenceWhateverElseSlowsTheServerDown)

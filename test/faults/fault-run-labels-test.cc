@@ -59,7 +59,7 @@ Options()
 }
 
 bool
-IsSlowed(const faults::FaultLog& log, faults::Nanos t)
+IsSlowed(const faults::FaultLog& log, ns3::Nanos t)
 {
     return std::any_of(log.symptoms.begin(), log.symptoms.end(), [&](const auto& symptom) {
         return t >= symptom.span.start && (!symptom.span.end || t < *symptom.span.end + 3s);
@@ -72,7 +72,7 @@ Files(const faults::FaultLog& log)
     std::ostringstream out;
     faults::WriteFaults(out, log);
     std::vector<faults::LabelKey> rows;
-    for (faults::Nanos t = 1s; t < 90s; t += 500ms)
+    for (ns3::Nanos t = 1s; t < 90s; t += 500ms)
     {
         rows.push_back({t, 1, 2});
         rows.push_back({t, 4, 3});
@@ -97,7 +97,7 @@ TEST(RunLabels, AreNeverContradictedByThePackets)
         for (int tick = 10; tick < SECONDS * 10; ++tick)
         {
             const double now = tick / 10.0;
-            const faults::Nanos t = tick * 100ms;
+            const ns3::Nanos t = tick * 100ms;
             for (; packet != run.packets.end() && packet->at < now; ++packet)
             {
                 if (packet->from < 1 || packet->from > 5)
@@ -108,7 +108,7 @@ TEST(RunLabels, AreNeverContradictedByThePackets)
                 {
                     lastHeard[{packet->to, packet->from}] = packet->at;
                 }
-                const faults::Nanos at(std::llround(packet->at * 1e9));
+                const ns3::Nanos at(std::llround(packet->at * 1e9));
                 const auto label = labels.At(at, packet->to, packet->from);
                 const std::string name = label.label;
                 const bool mute = (name == "crashed" && label.subtype == "host") ||

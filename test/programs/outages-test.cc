@@ -22,10 +22,10 @@ using faults::FaultKind;
 constexpr double FOR_GOOD = 1000;
 const RunSpan RUN{Seconds(0), Seconds(100), Seconds(0)};
 
-faults::Nanos
+ns3::Nanos
 After(double seconds)
 {
-    return faults::Nanos(std::llround(seconds * 1e9));
+    return ns3::Nanos(std::llround(seconds * 1e9));
 }
 
 /** Three servers, of which the first is elected after 1 s and commits after 2 s. */

@@ -16,10 +16,10 @@ using faults::FaultKind;
 
 constexpr int SERVERS = 4;
 
-faults::Nanos
+ns3::Nanos
 At(double seconds)
 {
-    return faults::Nanos(static_cast<int64_t>(seconds * 1e9));
+    return ns3::Nanos(static_cast<int64_t>(seconds * 1e9));
 }
 
 /** A run of 100 s in which each of four servers watches the others, with detectors a and b. */

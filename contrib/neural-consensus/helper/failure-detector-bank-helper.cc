@@ -61,9 +61,8 @@ FailureDetectorBankHelper::Add(const std::string& specification)
     entry.spec = detection::ParseDetectorSpec(specification);
     detection::MakeFailureDetector(entry.spec.name, entry.spec.parameters);
     const auto taken = [this](const std::string& label) {
-        return std::any_of(m_entries.begin(), m_entries.end(), [&](const Entry& other) {
-            return other.label == label;
-        });
+        return std::ranges::any_of(m_entries,
+                                   [&](const Entry& other) { return other.label == label; });
     };
     entry.label = taken(entry.spec.name) ? specification : entry.spec.name;
     if (taken(entry.label))

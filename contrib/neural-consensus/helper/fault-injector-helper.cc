@@ -1,5 +1,6 @@
 #include "fault-injector-helper.h"
 
+#include "model/codec/format.h"
 #include "model/environment/net/network-paths.h"
 #include "model/faults/byzantine/byzantine-registry.h"
 #include "model/faults/byzantine/protocol-lies.h"
@@ -225,9 +226,9 @@ FaultInjectorHelper::RequireOneLog(const NodeContainer& servers)
         if (kept && kept->injectors.size() > (InjectorOf(servers) ? 1 : 0))
         {
             throw std::invalid_argument(
-                "node " + std::to_string((*node)->GetId()) +
-                " has faults that the labels would miss: expected "
-                "FaultInjectorHelper to get just the cluster's servers, in their order");
+                Format("node {} has faults that the labels would miss: expected "
+                       "FaultInjectorHelper to get just the cluster's servers, in their order",
+                       (*node)->GetId()));
         }
     }
 }

@@ -1,6 +1,7 @@
 #include "heartbeat-monitor-helper.h"
 
 #include "evidence-section.h"
+#include "model/codec/format.h"
 #include "model/codec/text-values.h"
 #include "model/environment/net/host-adoption.h"
 #include "model/environment/net/host-id.h"
@@ -62,7 +63,7 @@ IntervalForSlowRadios(const NodeContainer& servers, uint32_t pairs)
     };
     const auto own = pairs > 2 ? AddressesOf(servers.Get(0)) : std::vector<NodeAddress>();
     if (usual.initialValue != usual.originalInitialValue || own.empty() ||
-        !std::all_of(own.begin(), own.end(), isSlow))
+        !std::ranges::all_of(own, isSlow))
     {
         return std::nullopt;
     }
@@ -115,8 +116,8 @@ HeartbeatMonitorHelper::Install(const NodeContainer& servers) const
     const uint32_t n = servers.GetN();
     if (m_watchCount >= n && m_watchCount > 0)
     {
-        throw std::invalid_argument("each of " + std::to_string(n) + " servers cannot watch " +
-                                    std::to_string(m_watchCount) + " others");
+        throw std::invalid_argument(
+            Format("each of {} servers cannot watch {} others", n, m_watchCount));
     }
     AdoptHosts(servers);
     const uint32_t count = m_watchCount > 0 ? m_watchCount : (n > 0 ? n - 1 : 0);
@@ -144,8 +145,8 @@ HeartbeatMonitorHelper::Install(const NodeContainer& servers) const
     for (uint32_t i = 0; i < n; ++i)
     {
         std::vector<uint32_t>& audience = (*observers)[HostIdOf(servers.Get(i))];
-        std::sort(watched[i].begin(), watched[i].end());
-        std::sort(audience.begin(), audience.end());
+        std::ranges::sort(watched[i]);
+        std::ranges::sort(audience);
         Ptr<HeartbeatMonitor> monitor = factory.Create<HeartbeatMonitor>();
         monitor->SetWatched(watched[i]);
         monitor->SetAudience(audience);

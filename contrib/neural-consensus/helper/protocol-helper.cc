@@ -63,7 +63,7 @@ RegisterProtocol(const std::string& name, ProtocolFactory make, ProtocolProperti
 {
     NS_ABORT_MSG_IF(!make, "protocol " << name << " is registered without a factory");
     const auto isPlain = [](unsigned char c) { return std::isalnum(c) || c == '-' || c == '_'; };
-    if (name.empty() || !std::all_of(name.begin(), name.end(), isPlain))
+    if (name.empty() || !std::ranges::all_of(name, isPlain))
     {
         throw std::invalid_argument("protocol \"" + name +
                                     "\": expected a name of letters, digits, '-' and '_'");
@@ -74,8 +74,7 @@ RegisterProtocol(const std::string& name, ProtocolFactory make, ProtocolProperti
     }
     for (const std::string& lie : properties.lies)
     {
-        if (lie.empty() || lie.starts_with("byzantine-") ||
-            !std::all_of(lie.begin(), lie.end(), isPlain))
+        if (lie.empty() || lie.starts_with("byzantine-") || !std::ranges::all_of(lie, isPlain))
         {
             throw std::invalid_argument("lie \"" + lie +
                                         "\": expected a name of letters, digits, '-' and '_', "

@@ -2,6 +2,7 @@
 
 #include "acting-detector.h"
 #include "heartbeat-monitor-helper.h"
+#include "model/codec/format.h"
 #include "model/environment/net/host-adoption.h"
 #include "model/environment/net/host-id.h"
 #include "model/leadership/election-adviser.h"
@@ -98,9 +99,9 @@ RaftHelper::ActOn(const NodeContainer& servers, const std::string& detector)
         const auto server = DynamicCast<RaftApplication>(ConsensusServer::Of(*node));
         if (!server)
         {
-            throw std::invalid_argument("RaftHelper::ActOn() on node " +
-                                        std::to_string((*node)->GetId()) +
-                                        ": expected a Raft server to be installed first");
+            throw std::invalid_argument(Format(
+                "RaftHelper::ActOn() on node {}: expected a Raft server to be installed first",
+                (*node)->GetId()));
         }
         Connect(server, FindActingDetector(*node, detector, "RaftHelper::ActOn()"));
     }
@@ -147,7 +148,7 @@ RaftHelper::InstallServers(const NodeContainer& hosts, uint32_t voters) const
     const std::vector<uint32_t> ids = HostIds(hosts);
     const auto end = voters == 0 || voters >= ids.size() ? ids.end() : ids.begin() + voters;
     const std::vector<uint32_t> first(ids.begin(), end);
-    const uint32_t last = ids.empty() ? 0 : *std::max_element(ids.begin(), ids.end());
+    const uint32_t last = ids.empty() ? 0 : *std::ranges::max_element(ids);
     const evidence::Keys keys = m_evidence ? evidence::Keys::Make(last) : evidence::Keys{};
     ApplicationContainer applications;
     for (uint32_t i = 0; i < hosts.GetN(); ++i)

@@ -1,6 +1,7 @@
 #include "consensus-topology.h"
 
 #include "consensus-topology-builder.h"
+#include "model/codec/format.h"
 #include "registered-topologies.h"
 #include "topology-file.h"
 
@@ -14,7 +15,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <sstream>
 #include <stdexcept>
 
 namespace ns3
@@ -89,9 +89,8 @@ FindFamily(const std::string& name)
     }
     const auto& families = Families();
     const std::string own = name.starts_with("wan:") ? "wan" : name; // with regions behind
-    const auto found = std::find_if(families.begin(), families.end(), [&](const Family& family) {
-        return family.name == own;
-    });
+    const auto found =
+        std::ranges::find_if(families, [&](const Family& family) { return family.name == own; });
     if (found == families.end())
     {
         std::string known;
@@ -117,8 +116,7 @@ Check(const TopologyOptions& options, const Family& family)
     const uint64_t hosts = uint64_t{options.servers} + options.clients;
     if (hosts > MAX_HOSTS)
     {
-        reject(std::to_string(hosts) + " servers and clients, expected at most " +
-               std::to_string(MAX_HOSTS));
+        reject(Format("{} servers and clients, expected at most {}", hosts, MAX_HOSTS));
     }
     if (options.linkRate && !family.hasRate)
     {
@@ -134,10 +132,8 @@ Check(const TopologyOptions& options, const Family& family)
     }
     if (options.linkDelay && options.linkDelay->IsStrictlyNegative())
     {
-        std::ostringstream message;
-        message << "link delay is " << options.linkDelay->GetNanoSeconds() / 1e9
-                << " s, expected at least 0 s";
-        reject(message.str());
+        reject(
+            Format("link delay is {:g} s, expected at least 0 s", options.linkDelay->GetSeconds()));
     }
     const bool hasRadios = family.name == "starlink" || family.name.starts_with("lte") ||
                            options.name.starts_with("radios:");
@@ -152,8 +148,7 @@ Check(const TopologyOptions& options, const Family& family)
     }
     if (options.distanceMetres && !(*options.distanceMetres > 0.0))
     {
-        reject("distance is " + std::to_string(*options.distanceMetres) +
-               " m, expected more than 0");
+        reject(Format("distance is {:g} m, expected more than 0", *options.distanceMetres));
     }
     if (options.backgroundLoad && !family.hasLoad)
     {
@@ -162,8 +157,8 @@ Check(const TopologyOptions& options, const Family& family)
     if (options.backgroundLoad &&
         !(*options.backgroundLoad >= 0.0 && *options.backgroundLoad <= 1.0))
     {
-        reject("background load is " + std::to_string(*options.backgroundLoad) +
-               ", expected a share from 0 to 1");
+        reject(
+            Format("background load is {}, expected a share from 0 to 1", *options.backgroundLoad));
     }
     if ((options.tcpFlows || options.queueDisc) && family.name != "dumbbell")
     {
@@ -172,8 +167,7 @@ Check(const TopologyOptions& options, const Family& family)
     }
     if (options.tcpFlows && !(*options.tcpFlows >= 0.0 && *options.tcpFlows <= MAX_TCP_FLOWS))
     {
-        reject(std::to_string(*options.tcpFlows) + " TCP flows, expected 0 to " +
-               std::to_string(MAX_TCP_FLOWS));
+        reject(Format("{} TCP flows, expected 0 to {}", *options.tcpFlows, MAX_TCP_FLOWS));
     }
     const bool isDirect = options.stack == TopologyOptions::Stack::DIRECT;
     if (isDirect && options.queueDisc)

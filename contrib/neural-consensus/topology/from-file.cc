@@ -88,7 +88,7 @@ MeasuredWay
 Replay(const NetemSamples& samples, Time period, Time start)
 {
     const auto isLess = [](const auto& a, const auto& b) { return a.delay < b.delay; };
-    const Time least(std::min_element(samples.begin(), samples.end(), isLess)->delay);
+    const Time least(std::ranges::min_element(samples, isLess)->delay);
     return {least, {Create<NetemSeries>(samples, period, start, least)}};
 }
 
@@ -100,9 +100,8 @@ BuildFromTrace(ConsensusTopologyBuilder& builder, const TopologyFile& file)
     builder.NoteGaps(file.gaps);
     const double period = file.period.GetSeconds();
     const Time start = Seconds(builder.Draw().Number("trace_start_s", {0, 0, period}));
-    if (std::any_of(file.samples.begin(), file.samples.end(), [](const NetemSamples& samples) {
-            return samples.size() > 1;
-        }))
+    if (std::ranges::any_of(file.samples,
+                            [](const NetemSamples& samples) { return samples.size() > 1; }))
     {
         builder.NoteRepetition(file.period);
     }
@@ -290,7 +289,7 @@ EdgeNetwork::Lose(ConsensusTopologyBuilder& builder, Ptr<NetDevice> receiver, do
 const std::vector<EdgeWay>&
 EdgeNetwork::WaysTo(uint32_t place)
 {
-    if (m_ways.count(place) == 0)
+    if (!m_ways.contains(place))
     {
         // Dijkstra (1959) from the end; among equals the way with fewer links, so that there are no
         // loops over links without a delay, and then the one found first.

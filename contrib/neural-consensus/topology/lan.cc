@@ -1,5 +1,6 @@
 #include "consensus-topology-builder.h"
 #include "cross-traffic.h"
+#include "model/codec/format.h"
 
 #include "ns3/bridge-helper.h"
 #include "ns3/csma-helper.h"
@@ -8,8 +9,6 @@
 #include "ns3/simple-net-device-helper.h"
 #include "ns3/simple-net-device.h"
 #include "ns3/string.h"
-
-#include <cstdio>
 
 namespace ns3
 {
@@ -25,14 +24,11 @@ constexpr TopologyRange DEFAULT_DELAY_MS{0.005, 0.002, 0.05};
 Mac48Address
 LocalAddress(uint32_t kind, uint32_t number)
 {
-    char text[18];
-    std::snprintf(text,
-                  sizeof(text),
-                  "02:00:00:%02x:%02x:%02x",
-                  kind & 0xffU,
-                  (number >> 8) & 0xffU,
-                  number & 0xffU);
-    return Mac48Address(text);
+    const std::string text = Format("02:00:00:{:02x}:{:02x}:{:02x}",
+                                    kind & 0xffU,
+                                    (number >> 8) & 0xffU,
+                                    number & 0xffU);
+    return Mac48Address(text.c_str());
 }
 
 } // namespace

@@ -24,7 +24,7 @@ IsSlip(const std::string& one, const std::string& other)
         second.pop_back();
     }
     const auto letters = [](const std::string& text) { // of UTF-8
-        return std::count_if(text.begin(), text.end(), [](char c) { return (c & 0xC0) != 0x80; });
+        return std::ranges::count_if(text, [](char c) { return (c & 0xC0) != 0x80; });
     };
     const bool isSmall = std::max(letters(first), letters(second)) <= 1 ||
                          (first.size() == 2 && second == std::string{first[1], first[0]});

@@ -104,9 +104,8 @@ Terminal
 Replay(ConsensusTopologyBuilder& builder, const RecordedRadio& radio, Time start)
 {
     const auto isLess = [](const auto& a, const auto& b) { return a.delay < b.delay; };
-    const Time least(
-        std::min(std::min_element(radio.up.begin(), radio.up.end(), isLess)->delay,
-                 std::min_element(radio.down.begin(), radio.down.end(), isLess)->delay));
+    const Time least(std::min(std::ranges::min_element(radio.up, isLess)->delay,
+                              std::ranges::min_element(radio.down, isLess)->delay));
     const auto direction = [&](const NetemSamples& samples) -> std::vector<Ptr<NetemProcess>> {
         const Ptr<NetemProcess> process = Create<NetemSeries>(samples, radio.period, start, least);
         Register(builder, process);

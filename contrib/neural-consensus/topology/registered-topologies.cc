@@ -26,9 +26,8 @@ Registered()
 Registry::const_iterator
 FindRegistered(const std::string& name)
 {
-    return std::find_if(Registered().begin(), Registered().end(), [&](const auto& entry) {
-        return entry.first == name;
-    });
+    return std::ranges::find_if(Registered(),
+                                [&](const auto& entry) { return entry.first == name; });
 }
 
 /** Calls a function with the name and the value of each option that a topology has to apply. */
@@ -52,13 +51,13 @@ RegisterTopology(const std::string& name, TopologyFactory build)
 {
     // Others would make it the name of a file, or of wan with regions.
     const auto isPlain = [](unsigned char c) { return std::isalnum(c) || c == '-' || c == '_'; };
-    if (name.empty() || !std::all_of(name.begin(), name.end(), isPlain))
+    if (name.empty() || !std::ranges::all_of(name, isPlain))
     {
         throw std::invalid_argument("topology \"" + name +
                                     "\": expected a name of letters, digits, '-' and '_'");
     }
     const std::vector<std::string>& builtIn = TopologyNames();
-    if (IsRegisteredTopology(name) || std::count(builtIn.begin(), builtIn.end(), name) > 0)
+    if (IsRegisteredTopology(name) || std::ranges::contains(builtIn, name))
     {
         throw std::invalid_argument("topology \"" + name + "\" exists: expected another name");
     }

@@ -82,7 +82,7 @@ HostNumber(const std::string& text)
 std::optional<uint32_t>
 TopologyFile::PlaceOf(uint32_t id) const
 {
-    const auto at = std::find(places.begin(), places.end(), std::to_string(id));
+    const auto at = std::ranges::find(places, std::to_string(id));
     return at == places.end() ? std::nullopt
                               : std::optional(static_cast<uint32_t>(at - places.begin()));
 }
@@ -90,7 +90,7 @@ TopologyFile::PlaceOf(uint32_t id) const
 bool
 TopologyFile::NamesHosts() const
 {
-    return std::any_of(places.begin(), places.end(), [](const std::string& place) {
+    return std::ranges::any_of(places, [](const std::string& place) {
         return HostNumber(place).has_value();
     });
 }

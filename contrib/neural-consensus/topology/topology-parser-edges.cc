@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The first form of topology files: links between places.
+#include "model/codec/format.h"
 #include "model/codec/text-values.h"
 #include "model/environment/net/data-rate-text.h"
 #include "topology-parser.h"
@@ -38,8 +39,7 @@ TopologyParser::ParseEdges(const codec::TableColumns& columns)
         const auto [at, isNew] = m_lineOfEdge.try_emplace({edge.from, edge.to}, m_lines.Number());
         if (!isNew)
         {
-            Reject("a link from " + from + " to " + to + " is on line " +
-                   std::to_string(at->second) + " already");
+            Reject(Format("a link from {} to {} is on line {} already", from, to, at->second));
         }
         edge.delay = NanoSeconds(Delay(columns.Quantity(row, DELAY)));
         const std::string rate = columns.Quantity(row, RATE);
@@ -72,12 +72,12 @@ TopologyParser::Mirror()
     {
         TopologyEdge back = m_file.edges[i];
         std::swap(back.from, back.to);
-        if (m_lineOfEdge.count({back.from, back.to}) == 0)
+        if (!m_lineOfEdge.contains({back.from, back.to}))
         {
             m_file.edges.push_back(back);
         }
     }
-    std::sort(m_file.edges.begin(), m_file.edges.end(), [](const auto& a, const auto& b) {
+    std::ranges::sort(m_file.edges, [](const auto& a, const auto& b) {
         return std::pair(a.from, a.to) < std::pair(b.from, b.to);
     });
 }

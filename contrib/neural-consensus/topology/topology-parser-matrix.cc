@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The second form of topology files: a latency between any two places.
+#include "model/codec/format.h"
 #include "model/codec/text-letters.h"
 #include "model/codec/text-values.h"
 #include "topology-parser.h"
@@ -60,17 +61,15 @@ TopologyParser::IsRemark(const std::vector<MatrixRow>& rows, std::size_t cell, u
     const auto isNoLatency = [&](const MatrixRow& row) {
         return isText(row) || codec::IsMissing(row.cells[cell]);
     };
-    const bool hasText = std::any_of(rows.begin(), rows.end(), isText) &&
-                         std::all_of(rows.begin(), rows.end(), isNoLatency);
+    const bool hasText =
+        std::ranges::any_of(rows, isText) && std::ranges::all_of(rows, isNoLatency);
     constexpr std::string_view SUMMARIES[] =
         {"average", "avg", "mean", "median", "min", "max", "sum", "total"};
     const std::string name = codec::LowerCase(m_file.places[place]);
     const bool isSummary =
         std::find(std::begin(SUMMARIES), std::end(SUMMARIES), name) != std::end(SUMMARIES);
     return rows.size() > 1 && m_file.places.size() > 2 && (hasText || isSummary) &&
-           std::none_of(rows.begin(), rows.end(), [&](const MatrixRow& row) {
-               return RowPlace(row) == place;
-           });
+           std::ranges::none_of(rows, [&](const MatrixRow& row) { return RowPlace(row) == place; });
 }
 
 /** Leaves out a column that is no place. */
@@ -86,7 +85,7 @@ TopologyParser::DropColumn(std::vector<MatrixRow>& rows, std::size_t cell, uint3
     m_file.places.clear();
     m_places.clear();
     m_written.clear();
-    std::for_each(places.begin(), places.end(), [this](const auto& name) { Place(name); });
+    std::ranges::for_each(places, [this](const auto& name) { Place(name); });
 }
 
 /**
@@ -112,9 +111,8 @@ TopologyParser::ReadMatrix()
         std::erase_if(rows, isAverage);
     }
     const auto areBelow = [&rows] {
-        return std::any_of(rows.begin(), rows.end(), [](const MatrixRow& row) {
-            return !row.cells.back().empty();
-        });
+        return std::ranges::any_of(rows,
+                                   [](const MatrixRow& row) { return !row.cells.back().empty(); });
     };
     // Remarks stand below their name even where latencies do not.
     while (
@@ -183,8 +181,7 @@ TopologyParser::ParseMatrix(const Row& header)
         const uint32_t place = RowPlace(row);
         if (lineOf[place] != 0)
         {
-            Reject("a row for " + row.cells[0] + " is on line " + std::to_string(lineOf[place]) +
-                       " already",
+            Reject(Format("a row for {} is on line {} already", row.cells[0], lineOf[place]),
                    row.line);
         }
         lineOf[place] = row.line;

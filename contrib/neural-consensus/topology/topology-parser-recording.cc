@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 // Recordings of heartbeats as networks.
 
+#include "model/codec/format.h"
 #include "model/codec/recording.h"
 #include "topology-parser.h"
 
 #include <algorithm>
-#include <format>
 #include <iterator>
 #include <limits>
 #include <list>
@@ -186,7 +186,7 @@ TopologyParser::ReadSeries(const Row& header)
     };
     std::vector<std::size_t> order(recording.Pairs().size());
     std::iota(order.begin(), order.end(), 0);
-    std::sort(order.begin(), order.end(), [&](auto a, auto b) { return namesOf(a) < namesOf(b); });
+    std::ranges::sort(order, [&](auto a, auto b) { return namesOf(a) < namesOf(b); });
     std::vector<PlainSamples> byPair = SeriesOf(recording);
     std::vector<PlainSamples> series;
     for (const std::size_t pair : order)
@@ -209,7 +209,7 @@ TopologyParser::ParseRecording(const Row& header)
     std::vector<PlainSamples> series = ReadSeries(header);
     if (m_hasRadios)
     {
-        std::transform(series.begin(), series.end(), std::back_inserter(m_file.radios), RadioOf);
+        std::ranges::transform(series, std::back_inserter(m_file.radios), RadioOf);
     }
     else
     {
@@ -227,13 +227,13 @@ TopologyParser::CompleteSeries(std::vector<Sample>& samples, const std::string& 
     {
         least = arrives(sample) ? std::min(least, sample.delay) : least;
     }
-    if (samples.size() < 2 || std::none_of(samples.begin(), samples.end(), arrives))
+    if (samples.size() < 2 || std::ranges::none_of(samples, arrives))
     {
         Reject("fewer than two heartbeats between " + hosts +
                ", or none that arrived, expected some");
     }
     Order(samples);
-    if (samples.size() < 2 || std::none_of(samples.begin(), samples.end(), arrives))
+    if (samples.size() < 2 || std::ranges::none_of(samples, arrives))
     {
         Reject("heartbeats between " + hosts +
                " were sent at the same time, expected one after another");
@@ -257,10 +257,10 @@ TopologyParser::KeepPairs(std::vector<std::vector<Sample>>& series)
     m_file.period = longest;
     if (2 * shortest < longest)
     {
-        m_file.notes.push_back(std::format("one pair lasts only {:g} s of the {:g} s, so its paths "
-                                           "begin anew more often",
-                                           shortest.GetSeconds(),
-                                           longest.GetSeconds()));
+        m_file.notes.push_back(Format("one pair lasts only {:g} s of the {:g} s, so its paths "
+                                      "begin anew more often",
+                                      shortest.GetSeconds(),
+                                      longest.GetSeconds()));
     }
 }
 

@@ -3,9 +3,9 @@
 #include "topology-parser.h"
 
 #include "ns3/int64x64.h"
+#include "ns3/nanoseconds.h"
 
 #include <algorithm>
-#include <chrono>
 #include <cmath>
 #include <iterator>
 #include <limits>
@@ -25,7 +25,7 @@ SecondsWithUnit(const std::string& text)
 {
     if (const auto time = codec::ParseTime(text))
     {
-        return std::chrono::duration<double>(*time).count();
+        return InSeconds(*time);
     }
     const std::size_t unit = std::min(text.find_first_not_of("0123456789."), text.size());
     return codec::ParseNumber(codec::InSeconds(text.substr(0, unit), text.substr(unit)))
@@ -138,9 +138,9 @@ void
 TopologyParser::Order(std::vector<Sample>& samples)
 {
     const auto isBefore = [](const Sample& a, const Sample& b) { return a.at < b.at; };
-    if (!std::is_sorted(samples.begin(), samples.end(), isBefore))
+    if (!std::ranges::is_sorted(samples, isBefore))
     {
-        std::stable_sort(samples.begin(), samples.end(), isBefore);
+        std::ranges::stable_sort(samples, isBefore);
     }
     std::size_t count = 0; // of those that stay, at the beginning
     for (const Sample sample : samples)
@@ -196,9 +196,8 @@ TopologyParser::AlignTrace(Ways& ways)
         }
         measured.front().at = 0;
         // What is lost before anything arrived takes as long as that.
-        const auto known = std::find_if(measured.begin(), measured.end(), [](const auto& sample) {
-            return sample.delay >= 0;
-        });
+        const auto known =
+            std::ranges::find_if(measured, [](const auto& sample) { return sample.delay >= 0; });
         const int64_t delay = known == measured.end() ? 0 : known->delay;
         std::for_each(measured.begin(), known, [delay](auto& sample) { sample.delay = delay; });
     }
@@ -220,7 +219,7 @@ TopologyParser::CompleteTrace()
     };
     const auto least = [](const NetemSamples& samples) {
         const auto isLess = [](const auto& a, const auto& b) { return a.delay < b.delay; };
-        return std::min_element(samples.begin(), samples.end(), isLess)->delay;
+        return std::ranges::min_element(samples, isLess)->delay;
     };
     for (std::size_t from = 0; from < places; ++from)
     {

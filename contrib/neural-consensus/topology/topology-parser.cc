@@ -2,6 +2,7 @@
 #include "topology-parser.h"
 
 #include "misspelt-places.h"
+#include "model/codec/format.h"
 #include "model/codec/recording-table.h"
 #include "model/codec/table-cells.h"
 #include "model/codec/text-letters.h"
@@ -26,7 +27,7 @@ bool
 IsMatrix(const codec::TextTable::Row& header)
 {
     const auto isOneOf = [](std::string_view cell, std::initializer_list<const char*> words) {
-        return std::find(words.begin(), words.end(), codec::LowerCase(cell)) != words.end();
+        return std::ranges::contains(words, codec::LowerCase(cell));
     };
     return header.size() > 2 && isOneOf(header[0], {"us", "ms", "s"}) &&
            isOneOf(header[1], {"one-way", "rtt"});
@@ -104,8 +105,7 @@ TopologyParser::CheckSize() const
 {
     if (std::max(m_lines.Position(), m_size) > m_mostBytes)
     {
-        Reject("the file is too long, expected at most " + std::to_string(m_mostBytes >> 20) +
-               " MiB");
+        Reject(Format("the file is too long, expected at most {} MiB", m_mostBytes >> 20));
     }
 }
 
@@ -117,8 +117,7 @@ TopologyParser::Next(Row& row)
     const bool any = m_table.Next(row);
     if (any && row.size() > m_width)
     {
-        Reject(std::to_string(row.size()) + " cells, expected " + std::to_string(m_width) +
-               " as in the header");
+        Reject(Format("{} cells, expected {} as in the header", row.size(), m_width));
     }
     return any;
 }
@@ -165,14 +164,13 @@ TopologyParser::Place(std::string_view text)
         ++m_mentions[known->second];
         return known->second;
     }
-    if (std::any_of(text.begin(), text.end(), [](char c) { return std::iscntrl(c) != 0; }))
+    if (std::ranges::any_of(text, [](char c) { return std::iscntrl(c) != 0; }))
     {
         Reject("a control character, expected text");
     }
     if (text.empty() || text.size() > MAX_NAME)
     {
-        Reject("a name of " + std::to_string(text.size()) + " bytes, expected 1 to " +
-               std::to_string(MAX_NAME));
+        Reject(Format("a name of {} bytes, expected 1 to {}", text.size(), MAX_NAME));
     }
     const std::string name = Canonical(std::string(text));
     const auto [at, isNew] =
@@ -342,7 +340,7 @@ TopologyParser::Parse()
         if (!m_file.PlaceOf(id))
         {
             const std::string names = "other names for all places";
-            const std::string fewer = "fewer servers (--nodes=" + std::to_string(id - 1) + ")";
+            const std::string fewer = Format("fewer servers (--nodes={})", id - 1);
             throw std::invalid_argument(
                 m_file.name + ": no place for server " + std::to_string(id) +
                 ", expected all of 1 to " + std::to_string(m_servers) +

@@ -61,7 +61,7 @@ ReadWanRegions(const std::string& text)
 {
     const auto plain = [](const std::string& name) {
         std::string letters;
-        std::copy_if(name.begin(), name.end(), std::back_inserter(letters), [](char letter) {
+        std::ranges::copy_if(name, std::back_inserter(letters), [](char letter) {
             return letter != '_' && letter != '-' && letter != ' ' && letter != '.';
         });
         return codec::LowerCase(letters);
@@ -70,7 +70,7 @@ ReadWanRegions(const std::string& text)
     for (const auto part : codec::Split(text, ','))
     {
         const std::string name(part);
-        const auto region = std::find_if(ORDER.begin(), ORDER.end(), [&](std::size_t row) {
+        const auto region = std::ranges::find_if(ORDER, [&](std::size_t row) {
             return plain(name) == plain(TABLE[row].from) || plain(name) == plain(TABLE[row].other);
         });
         if (region == ORDER.end())

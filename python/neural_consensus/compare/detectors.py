@@ -95,8 +95,8 @@ def curve_of(text: str, target: float) -> str:
     """A neural detector with a list of other false-positive targets than its own. Empty for any other."""
     if label_of(text) not in ("neural", "lstm") or lists_in(text) or "cost" in keys_of(text):
         return ""
-    own = keys_of(text).get("mistakes", f"{target:g}")
-    return with_keys(text, {"mistakes": "/".join(f"{each:g}" for each in MISTAKES if f"{each:g}" != own)})
+    own = keys_of(text).get("false-positives", f"{target:g}")
+    return with_keys(text, {"false-positives": "/".join(f"{each:g}" for each in MISTAKES if f"{each:g}" != own)})
 
 
 def has_classifier(text: str) -> bool:

@@ -158,9 +158,9 @@ def list_of(text: str, case: Case, given: argparse.Namespace) -> SettingList:
 
 def suspects_by_classifier(text: str, case: Case, given: argparse.Namespace) -> bool:
     """Whether its classifier raises the suspicions, unless a false-positive target selects a forecast."""
-    if label_of(text) not in ("neural", "lstm") or keys_of(text).get("mistakes", "0") != "0":
+    if label_of(text) not in ("neural", "lstm") or keys_of(text).get("false-positives", "0") != "0":
         return False
-    without_target = with_keys(combinations_of(text)[0], {"mistakes": "0"})
+    without_target = with_keys(combinations_of(text)[0], {"false-positives": "0"})
     with tempfile.TemporaryDirectory() as folder:
         if complaint_about(case, given, f"--detector={without_target}", folder=folder):
             return False
@@ -191,7 +191,7 @@ def comparison_of(given: argparse.Namespace) -> Comparison:
                    if name in texts[1:] and name not in detectors.own_in(given)]
     # The target of the comparison must not put a forecast in the place of a model's own suspicions.
     targeted = [case for case in found if case.value_of(TARGET_OPTION)]
-    as_run = {text: with_keys(text, {"mistakes": "0"})
+    as_run = {text: with_keys(text, {"false-positives": "0"})
               if targeted and suspects_by_classifier(text, targeted[0], given) else text for text in texts}
     settings = [each for text in texts if text not in dispensable for each in combinations_of(as_run[text])]
     faults = faults_of(given) if {"classes", "warnings"} & set(questions) else ()

@@ -74,25 +74,31 @@ def grid_of(cluster: Cluster, timeout_s: float) -> list[Setting]:
     return list({setting.text: setting for setting in grid}.values())
 
 
+def stored_keys_of(detector: str) -> Mapping[str, str]:
+    return STORED_KEYS if detector in ("neural", "lstm") else {}
+
+
 def keys_of(text: str) -> dict[str, str]:
-    """Of a detector, as --detector takes it. A key with two names gets the one that files have."""
+    """Of a detector, as --detector takes it. A key with two names gets that of the manual."""
     name, _, keys = text.partition(":")
-    stored = STORED_KEYS if name in ("neural", "lstm") else {}
+    in_manual = {stored: key for key, stored in stored_keys_of(name).items()}
     pairs = (key.partition("=")[::2] for key in keys.split(",") if keys)
-    return {stored.get(key, key): value for key, value in pairs}
+    return {in_manual.get(key, key): value for key, value in pairs}
 
 
 def with_keys(text: str, keys: Mapping[str, str]) -> str:
-    """In the order of Setting.text, so that equal settings share their runs."""
-    merged = ",".join(f"{key}={value}" for key, value in sorted({**keys_of(text), **keys}.items()))
-    return f"{text.partition(':')[0]}:{merged}" if merged else text
+    """With the names and the order that files have, so that equal settings share their runs."""
+    name = text.partition(":")[0]
+    stored = {stored_keys_of(name).get(key, key): value for key, value in {**keys_of(text), **keys}.items()}
+    merged = ",".join(f"{key}={value}" for key, value in sorted(stored.items()))
+    return f"{name}:{merged}" if merged else text
 
 
 def without_classifier(text: str) -> str:
     """The same forecast and fixed rules, with a classifier that always says healthy, and so raises no
     suspicion."""
     kept = {key: value for key, value in keys_of(text).items()
-            if key not in ("threshold", "suspect-by") and (key, value) != ("mistakes", "0")}
+            if key not in ("threshold", "suspect-by") and (key, value) != ("false-positives", "0")}
     return with_keys(text.partition(":")[0], kept | {"classifier": "0"})
 
 

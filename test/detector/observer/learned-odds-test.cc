@@ -61,7 +61,7 @@ class LearnedOddsOfRows : public SimulationTest
         neural::LearnedOdds& learned =
             merge.UseNetwork(neural::ClusterNetwork(m_model.cluster), neural::DIAGNOSIS_STEP);
         Words opened;
-        neural::Nanos now{};
+        ns3::Nanos now{};
         for (std::size_t tick = 0; tick < TICKS; ++tick)
         {
             for (const neural::Path path : paths)

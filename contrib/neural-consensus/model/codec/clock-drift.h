@@ -2,6 +2,8 @@
 #ifndef CLOCK_DRIFT_H
 #define CLOCK_DRIFT_H
 
+#include "nanoseconds.h"
+
 #include <chrono>
 #include <vector>
 
@@ -24,8 +26,6 @@ struct ClockDrift
 class DelayFloor
 {
   public:
-    using Nanos = std::chrono::nanoseconds;
-
     /** Takes the heartbeats that arrived, in the order of their sending. */
     void Add(Nanos sent, Nanos delay);
 

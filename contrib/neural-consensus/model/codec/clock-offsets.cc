@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "clock-offsets.h"
 
+#include "nanoseconds.h"
+
 #include <deque>
 #include <map>
 #include <utility>
@@ -10,8 +12,6 @@ namespace ns3::codec
 
 namespace
 {
-
-using Nanos = std::chrono::nanoseconds;
 
 /// No path takes longer at its best. A geostationary satellite adds 0.3 s.
 constexpr Nanos LONGEST_LEAST_DELAY = std::chrono::seconds(1);

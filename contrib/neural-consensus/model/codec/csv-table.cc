@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "csv-table.h"
 
+#include "format.h"
 #include "missing-file.h"
 
 #include <algorithm>
@@ -47,7 +48,7 @@ CsvTable::FindColumns(const std::vector<std::string>& others, std::vector<std::s
     std::vector<std::string> names = m_columns;
     for (const std::string& name : others)
     {
-        if (std::find(names.begin(), names.end(), name) == names.end())
+        if (!std::ranges::contains(names, name))
         {
             names.push_back(name);
             optional.push_back(name);
@@ -90,8 +91,8 @@ CsvTable::Next()
     }
     if (m_cells.size() != m_width)
     {
-        throw std::runtime_error(Where() + ": " + std::to_string(m_cells.size()) +
-                                 " cells, expected " + std::to_string(m_width) + " cells");
+        throw std::runtime_error(
+            Format("{}: {} cells, expected {} cells", Where(), m_cells.size(), m_width));
     }
     return true;
 }
@@ -106,7 +107,7 @@ CsvTable::Fail(std::size_t column, const std::string& expected) const
 std::string
 CsvTable::Where() const
 {
-    return m_path + " line " + std::to_string(std::max<std::size_t>(m_lines.Number(), 1));
+    return Format("{} line {}", m_path, std::max<std::size_t>(m_lines.Number(), 1));
 }
 
 } // namespace ns3::codec

@@ -45,16 +45,16 @@ FramedRecord::Close()
     m_out.replace(m_start, RECORD_FRAME_BYTES, frame);
 }
 
-const char*
-TakeFramedRecord(std::string_view bytes, std::string_view& body)
+std::expected<std::string_view, const char*>
+TakeFramedRecord(std::string_view bytes)
 {
     if (bytes.empty())
     {
-        return "the end of the log";
+        return std::unexpected("the end of the log");
     }
     if (bytes.size() < RECORD_FRAME_BYTES)
     {
-        return "a torn record: less than its length and checksum";
+        return std::unexpected("a torn record: less than its length and checksum");
     }
     ByteReader in(bytes);
     const auto length = in.Number<uint32_t>();
@@ -62,14 +62,18 @@ TakeFramedRecord(std::string_view bytes, std::string_view& body)
     if (length == 0)
     {
         // The checksum of nothing is 0: a row of zeros would be a row of empty records.
-        return "a record without a type";
+        return std::unexpected("a record without a type");
     }
     if (length > in.Remaining())
     {
-        return "a torn record: fewer bytes than its length says";
+        return std::unexpected("a torn record: fewer bytes than its length says");
     }
-    body = in.Bytes(length);
-    return ChecksumOf(body) == checksum ? nullptr : "a record whose checksum does not fit it";
+    const std::string_view body = in.Bytes(length);
+    if (ChecksumOf(body) != checksum)
+    {
+        return std::unexpected("a record whose checksum does not fit it");
+    }
+    return body;
 }
 
 } // namespace ns3::codec

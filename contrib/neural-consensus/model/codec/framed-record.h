@@ -2,6 +2,7 @@
 #define FRAMED_RECORD_H
 
 #include <cstddef>
+#include <expected>
 #include <string>
 #include <string_view>
 
@@ -37,10 +38,9 @@ class FramedRecord
 /**
  * Finds the first record.
  * @param bytes what is on stable storage from there on; may be anything
- * @param body where the record's body goes, a part of the bytes
- * @return null, or why there is none, a literal sentence
+ * @return the record's body, a part of the bytes; or why there is none, a literal sentence
  */
-const char* TakeFramedRecord(std::string_view bytes, std::string_view& body);
+std::expected<std::string_view, const char*> TakeFramedRecord(std::string_view bytes);
 
 } // namespace ns3::codec
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "json-text.h"
 
+#include "format.h"
 #include "text-lines.h"
 
 #include <cstdint>
@@ -36,8 +37,8 @@ DepthAfter(std::string_view json, int64_t depth)
         }
         else if ((c == '[' || c == '{') && ++depth > DEEPEST_JSON)
         {
-            throw std::invalid_argument("too many levels of nesting: expected " +
-                                        std::to_string(DEEPEST_JSON) + " at most");
+            throw std::invalid_argument(
+                Format("too many levels of nesting: expected {} at most", DEEPEST_JSON));
         }
     }
     return depth;

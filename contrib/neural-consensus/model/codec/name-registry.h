@@ -39,7 +39,7 @@ class NameRegistry
             throw std::invalid_argument(m_what + " \"" + name +
                                         "\": expected a name of letters, digits, - and _");
         }
-        if (std::find(m_names.begin(), m_names.end(), name) != m_names.end())
+        if (std::ranges::contains(m_names, name))
         {
             throw std::invalid_argument(m_what + " \"" + name +
                                         "\": expected a name that is not taken");
@@ -51,7 +51,7 @@ class NameRegistry
     /** @throws std::invalid_argument naming all that there are */
     const Thing& Find(const std::string& name) const
     {
-        const auto at = std::find(m_names.begin(), m_names.end(), name);
+        const auto at = std::ranges::find(m_names, name);
         if (at != m_names.end())
         {
             return m_things[at - m_names.begin()];

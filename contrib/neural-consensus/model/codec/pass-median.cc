@@ -112,7 +112,7 @@ PassMedian::EndPass()
 bool
 PassMedian::EndPassOfValues()
 {
-    std::sort(m_values.begin(), m_values.end());
+    std::ranges::sort(m_values);
     const uint64_t lower = (m_count - 1) / 2 - m_below;
     const uint64_t upper = m_count / 2 - m_below;
     m_lower = m_values[lower];
@@ -143,7 +143,7 @@ PassMedian::NextOccupied(std::size_t bucket) const
     return m_above;
 }
 
-PassMedian::Nanos
+Nanos
 PassMedian::Median() const
 {
     return Nanos(m_lower + (m_upper - m_lower) / 2);

@@ -1,7 +1,8 @@
 #ifndef PASS_MEDIAN_H
 #define PASS_MEDIAN_H
 
-#include <chrono>
+#include "nanoseconds.h"
+
 #include <cstdint>
 #include <vector>
 
@@ -17,8 +18,6 @@ namespace ns3::codec
 class PassMedian
 {
   public:
-    using Nanos = std::chrono::nanoseconds;
-
     /** Takes a span, at least 0; in every pass the same ones, in any order. */
     void Add(Nanos span);
 

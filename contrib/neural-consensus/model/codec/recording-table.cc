@@ -2,6 +2,7 @@
 #include "recording-table.h"
 
 #include "clock-offsets.h"
+#include "format.h"
 #include "table-cells.h"
 #include "text-letters.h"
 #include "text-values.h"
@@ -87,8 +88,7 @@ RecordingTable::ColumnsOf(const TextTable::Row& header)
     return {header,
             RecordedNames(header),
             {RECORDED.begin(), RECORDED.begin() + SENT},
-            TableColumns(header, {"seq"}).AreThere() &&
-                std::none_of(header.begin(), header.end(), MayNameHosts)};
+            TableColumns(header, {"seq"}).AreThere() && std::ranges::none_of(header, MayNameHosts)};
 }
 
 std::string
@@ -107,8 +107,7 @@ RecordingTable::RecordingTable(TextLines& lines, TextTable& table, const TextTab
       m_sentName(m_columns.Cell(header, SENT)),
       m_hasHeap(TellsHeap(header))
 {
-    if (const auto status = std::find_if(header.begin(), header.end(), MayTellLosses);
-        status != header.end())
+    if (const auto status = std::ranges::find_if(header, MayTellLosses); status != header.end())
     {
         m_lines.Refuse("the column " + QuotedCell(*status) +
                        " may mark losses: expected an empty arrived_s for each; neural-consensus "
@@ -157,8 +156,8 @@ RecordingTable::Read(Heartbeat& heartbeat, bool mayBeCut)
 {
     if (m_row.size() != m_width)
     {
-        m_lines.Refuse("a row of " + std::to_string(m_row.size()) + " cells: expected " +
-                       std::to_string(m_width) + " as in the header");
+        m_lines.Refuse(
+            Format("a row of {} cells: expected {} as in the header", m_row.size(), m_width));
     }
     heartbeat.line = m_lines.Number();
     heartbeat.pair = FindPair();
@@ -293,7 +292,7 @@ RecordingTable::FindPair()
     return m_byCells[m_key] = found->second;
 }
 
-RecordingTable::Nanos
+Nanos
 RecordingTable::Time(Column column)
 {
     const auto time = ParseTimeCell(m_table, m_columns.Cell(m_row, column), m_columns.Unit(column));

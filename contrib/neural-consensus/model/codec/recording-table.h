@@ -2,11 +2,11 @@
 #ifndef RECORDING_TABLE_H
 #define RECORDING_TABLE_H
 
+#include "nanoseconds.h"
 #include "table-columns.h"
 #include "text-table.h"
 
 #include <array>
-#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -34,8 +34,6 @@ namespace ns3::codec
 class RecordingTable
 {
   public:
-    using Nanos = std::chrono::nanoseconds;
-
     /** A row. */
     struct Heartbeat
     {

@@ -2,11 +2,12 @@
 #include "recording.h"
 
 #include "clock-offsets.h"
+#include "format.h"
+#include "nanoseconds.h"
 #include "pass-median.h"
 
 #include <algorithm>
 #include <cmath>
-#include <format>
 #include <map>
 #include <stdexcept>
 #include <tuple>
@@ -16,8 +17,6 @@ namespace ns3::codec
 
 namespace
 {
-
-using Nanos = std::chrono::nanoseconds;
 
 /// The longest period that a detector takes.
 constexpr Nanos LONGEST_PERIOD = std::chrono::hours(24 * 365);
@@ -197,7 +196,7 @@ Recording::Hold(RecordingTable& table, const std::function<void()>& afterRow)
     }
     if (!table.IsInOrder())
     {
-        std::stable_sort(rows.begin(), rows.end(), [](const Heartbeat& a, const Heartbeat& b) {
+        std::ranges::stable_sort(rows, [](const Heartbeat& a, const Heartbeat& b) {
             return a.sent < b.sent;
         });
     }
@@ -349,8 +348,8 @@ Recording::FindDrifts(std::vector<Tally>& tallies)
     }
     if (fastest > 0)
     {
-        m_notes.push_back(std::format("clocks drift apart by up to {:.3g} ppm, which is taken out",
-                                      1e6 * fastest));
+        m_notes.push_back(
+            Format("clocks drift apart by up to {:.3g} ppm, which is taken out", 1e6 * fastest));
     }
 }
 
@@ -428,7 +427,7 @@ Recording::ForEachRow(const Visitor& visit, const ReadingProgress& progress) con
 {
     if (m_held)
     {
-        std::for_each(m_held->begin(), m_held->end(), visit);
+        std::ranges::for_each(*m_held, visit);
         return;
     }
     RecordingFile open(m_name);

@@ -3,6 +3,7 @@
 #define CODEC_RECORDING_H
 
 #include "clock-drift.h"
+#include "nanoseconds.h"
 #include "recording-file.h"
 #include "session-gaps.h"
 
@@ -27,7 +28,6 @@ namespace ns3::codec
 class Recording
 {
   public:
-    using Nanos = std::chrono::nanoseconds;
     using Heartbeat = RecordingTable::Heartbeat;
     using Host = RecordingTable::Host;
     using Kind = RecordingTable::Kind;

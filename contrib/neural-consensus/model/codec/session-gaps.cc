@@ -9,9 +9,8 @@ namespace ns3::codec
 
 SessionGaps::SessionGaps(std::vector<Session> sessions)
 {
-    std::stable_sort(sessions.begin(), sessions.end(), [](const Session& a, const Session& b) {
-        return a.first < b.first;
-    });
+    std::ranges::stable_sort(sessions,
+                             [](const Session& a, const Session& b) { return a.first < b.first; });
     const Session* latest = nullptr; // of those so far, the one that ends last
     Nanos resumed = Nanos::min();    // the latest time at which one of them is resumed
     for (const Session& session : sessions)
@@ -31,29 +30,27 @@ SessionGaps::SessionGaps(std::vector<Session> sessions)
     }
 }
 
-SessionGaps::Nanos
+Nanos
 SessionGaps::Joined(Nanos recorded) const
 {
-    const auto next = std::partition_point(m_gaps.begin(), m_gaps.end(), [&](const Gap& gap) {
-        return gap.end <= recorded;
-    });
+    const auto next =
+        std::ranges::partition_point(m_gaps, [&](const Gap& gap) { return gap.end <= recorded; });
     const Nanos joined = next == m_gaps.begin()
                              ? recorded
                              : std::prev(next)->place + (recorded - std::prev(next)->end);
     return next == m_gaps.end() ? joined : std::min(joined, next->place);
 }
 
-SessionGaps::Nanos
+Nanos
 SessionGaps::Recorded(Nanos joined) const
 {
-    const auto next = std::partition_point(m_gaps.begin(), m_gaps.end(), [&](const Gap& gap) {
-        return gap.place <= joined;
-    });
+    const auto next =
+        std::ranges::partition_point(m_gaps, [&](const Gap& gap) { return gap.place <= joined; });
     return next == m_gaps.begin() ? joined
                                   : std::prev(next)->end + (joined - std::prev(next)->place);
 }
 
-SessionGaps::Nanos
+Nanos
 SessionGaps::Total() const
 {
     return m_gaps.empty() ? Nanos(0) : m_gaps.back().end - m_gaps.back().place;

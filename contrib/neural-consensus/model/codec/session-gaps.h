@@ -2,7 +2,8 @@
 #ifndef SESSION_GAPS_H
 #define SESSION_GAPS_H
 
-#include <chrono>
+#include "nanoseconds.h"
+
 #include <vector>
 
 namespace ns3::codec
@@ -12,8 +13,6 @@ namespace ns3::codec
 class SessionGaps
 {
   public:
-    using Nanos = std::chrono::nanoseconds;
-
     /** A time in which one pair sent heartbeats without a break. */
     struct Session
     {

@@ -34,7 +34,7 @@ ReadHeading(std::string_view cell)
     {
         const std::string unit = text.substr(mark + 1);
         const std::size_t end = text.find_last_not_of(" _([", mark);
-        if (std::find(UNITS.begin(), UNITS.end(), unit) != UNITS.end() && end != std::string::npos)
+        if (std::ranges::contains(UNITS, unit) && end != std::string::npos)
         {
             return {text.substr(0, end + 1), unit};
         }
@@ -53,8 +53,7 @@ TableColumns::TableColumns(const Row& header, Names names, const Names& optional
     for (std::size_t i = 0; i < names.size(); ++i)
     {
         all += (all.empty() ? "" : ",") + names[i];
-        const bool isOptional =
-            std::find(optional.begin(), optional.end(), names[i]) != optional.end();
+        const bool isOptional = std::ranges::contains(optional, names[i]);
         if (m_columns[i].isTwice)
         {
             m_wrong = "the column " + names[i] + " twice, expected it once";
@@ -77,7 +76,7 @@ TableColumns::TableColumns(const Row& header, Names names, const Names& optional
     {
         // It may be the missing one by another name.
         const auto isControl = [](unsigned char sign) { return sign < ' '; };
-        std::replace_if(m_unknown.begin(), m_unknown.end(), isControl, '?');
+        std::ranges::replace_if(m_unknown, isControl, '?');
         m_wrong = "the column " + m_unknown + " is not known and " + missing +
                   " is missing, expected " + missing + " or known columns only";
     }
@@ -87,11 +86,11 @@ void
 TableColumns::Find(const Row& header, const Names& names)
 {
     std::vector<Heading> known;
-    std::transform(names.begin(), names.end(), std::back_inserter(known), ReadHeading);
+    std::ranges::transform(names, std::back_inserter(known), ReadHeading);
     for (std::size_t place = 0; place < header.size(); ++place)
     {
         const Heading found = ReadHeading(header[place]);
-        const auto match = std::find_if(known.begin(), known.end(), [&](const Heading& heading) {
+        const auto match = std::ranges::find_if(known, [&](const Heading& heading) {
             return heading.name == found.name && (heading.unit.empty() || !found.unit.empty());
         });
         if (match == known.end())

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "text-lines.h"
 
+#include "format.h"
+
 #include <algorithm>
 #include <cstring>
 #include <stdexcept>
@@ -27,7 +29,7 @@ IsAscii(std::string_view text)
         all |= part;
     }
     return (all & HIGH_BITS) == 0 &&
-           std::all_of(text.begin(), text.end(), [](char c) { return (c & 0x80) == 0; });
+           std::ranges::all_of(text, [](char c) { return (c & 0x80) == 0; });
 }
 
 bool
@@ -155,7 +157,7 @@ TextLines::RefuseEncoding() const
 void
 TextLines::Refuse(const std::string& what) const
 {
-    throw std::runtime_error(m_name + ":" + std::to_string(m_number) + ": " + what);
+    throw std::runtime_error(Format("{}:{}: {}", m_name, m_number, what));
 }
 
 std::size_t

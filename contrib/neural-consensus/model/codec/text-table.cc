@@ -52,7 +52,7 @@ SeparatorOf(std::string_view line)
     for (const char separator : SEPARATORS)
     {
         bool isQuoted = false;
-        const auto count = std::count_if(line.begin(), line.end(), [&](char c) {
+        const auto count = std::ranges::count_if(line, [&](char c) {
             isQuoted = isQuoted != (c == '"');
             return c == separator && !isQuoted;
         });
@@ -74,8 +74,7 @@ bool
 IsMissingValue(std::string_view text)
 {
     const std::string_view word = text.substr(0, text.find_first_of(" \t;,", 1));
-    const bool isCapital =
-        std::none_of(word.begin(), word.end(), [](char c) { return c >= 'a' && c <= 'z'; });
+    const bool isCapital = std::ranges::none_of(word, [](char c) { return c >= 'a' && c <= 'z'; });
     return IsMissing(word) ||
            (isCapital && word.size() > 4 && (word.back() == '!' || word.back() == '?'));
 }
@@ -109,7 +108,7 @@ IsPhrase(std::string_view line, const TextTable::Row& cells)
         }
     }
     const bool hasWords = cells.size() == 2 || cells[0].find(' ') != std::string_view::npos;
-    return hasWords && !std::all_of(cells.begin(), cells.end(), &IsNumeric);
+    return hasWords && !std::ranges::all_of(cells, &IsNumeric);
 }
 
 /** @return the text behind the # that begins it, or else all of it */
@@ -179,7 +178,7 @@ IsFormula(std::string_view text)
     const bool isSigned = text.front() == '+' || text.front() == '-';
     std::string number(text.substr(1));
     const bool isSignedTwice = number.substr(0, 1) == "-";
-    std::replace(number.begin(), number.end(), ',', '.'); // a decimal comma
+    std::ranges::replace(number, ',', '.'); // a decimal comma
     return !isSigned || isSignedTwice || !ParseNumber(number);
 }
 
@@ -237,10 +236,9 @@ TextTable::ReadHeader(const std::function<bool(const Row&)>& isHeader, Row& head
             m_lines.Again();
             return true;
         }
-        hasValues = hasValues || std::any_of(cells.begin(), cells.end(), &IsNumeric);
-        const auto filled = std::count_if(header.begin(), header.end(), [](std::string_view cell) {
-            return !cell.empty();
-        });
+        hasValues = hasValues || std::ranges::any_of(cells, &IsNumeric);
+        const auto filled =
+            std::ranges::count_if(header, [](std::string_view cell) { return !cell.empty(); });
         const bool isTitle =
             filled <= 1 || m_separator == BLANKS || (m_separator == ',' && IsPhrase(line, header));
         if (!isTitle)
@@ -288,8 +286,7 @@ TextTable::FitsComment(const Row& row) const
     const std::size_t columns = m_commented[0].cells.size();
     Row cells = row;
     DropEmptyEnd(cells, columns);
-    const auto numbers =
-        static_cast<std::size_t>(std::count_if(row.begin(), row.end(), &IsNumeric));
+    const auto numbers = static_cast<std::size_t>(std::ranges::count_if(row, &IsNumeric));
     // A title may have a number, and as many words as the header has cells.
     const bool mayBeTitle = m_separator == BLANKS && m_commented[0].separator != BLANKS;
     return cells.size() == columns && numbers >= (mayBeTitle ? columns : 1);
@@ -301,7 +298,7 @@ TextTable::Next(Row& row)
     for (std::string_view line; m_lines.Next(line);)
     {
         Split(line, row);
-        if (std::all_of(row.begin(), row.end(), [](std::string_view cell) { return cell.empty(); }))
+        if (std::ranges::all_of(row, [](std::string_view cell) { return cell.empty(); }))
         {
             continue;
         }
@@ -340,8 +337,7 @@ TextTable::IsComment(std::string_view line, std::size_t at)
     const bool standsAlone =
         at > 0 && IsBlank(line[at - 1]) && (at + 1 == line.size() || IsBlank(line[at + 1]));
     const std::string_view rest = line.substr(at);
-    m_mayHideCells =
-        !standsAlone && std::any_of(rest.begin(), rest.end(), [this](char c) { return IsEnd(c); });
+    m_mayHideCells = !standsAlone && std::ranges::any_of(rest, [this](char c) { return IsEnd(c); });
     return true;
 }
 

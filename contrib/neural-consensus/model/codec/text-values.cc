@@ -136,9 +136,9 @@ ParseMoment(std::string_view text)
 {
     constexpr std::size_t LENGTH = std::string_view("2020-09-13 12:26:40").size();
     std::string moment(text);
-    std::replace(moment.begin(), moment.end(), 'T', ' ');
-    std::replace(moment.begin(), moment.end(), 't', ' ');
-    std::replace(moment.begin(), moment.end(), 'z', 'Z');
+    std::ranges::replace(moment, 'T', ' ');
+    std::ranges::replace(moment, 't', ' ');
+    std::ranges::replace(moment, 'z', 'Z');
     std::tm parts{};
     if (moment.size() < LENGTH ||
         strptime(moment.c_str(), "%Y-%m-%d %H:%M:%S", &parts) != moment.c_str() + LENGTH)

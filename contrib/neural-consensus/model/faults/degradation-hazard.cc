@@ -75,7 +75,7 @@ DegradationHazard::Quantile(bool crash, double u) const
 {
     const auto& table = crash ? m_crash : m_recover;
     const double level = std::clamp(u, 0.0, 1.0) * table[STEPS];
-    const auto above = std::upper_bound(table.begin(), table.end(), level);
+    const auto above = std::ranges::upper_bound(table, level);
     if (above == table.end())
     {
         return 1;

@@ -22,12 +22,6 @@ Span(double seconds)
 
 } // namespace
 
-double
-InSeconds(Nanos time)
-{
-    return static_cast<double>(time.count()) * 1e-9;
-}
-
 FaultDraw::FaultDraw(const RandomPlanOptions& options,
                      const UniformSource& uniform,
                      PeerSource drawPeer)
@@ -104,7 +98,7 @@ FaultDraw::Peers(uint32_t self) const
 {
     std::vector<uint32_t> peers = Shuffled(self);
     peers.resize(1 + Pick(peers.size()));
-    std::sort(peers.begin(), peers.end());
+    std::ranges::sort(peers);
     return peers;
 }
 
@@ -152,7 +146,7 @@ FaultDraw::Cuts(FaultParameters& p) const
             p.cuts.push_back({self, peer});
         }
     }
-    std::sort(p.cuts.begin(), p.cuts.end());
+    std::ranges::sort(p.cuts);
     p.node = {}; // a plan names either cuts or a node
 }
 
@@ -183,7 +177,7 @@ FaultDraw::Split(FaultParameters& p, uint32_t fewest) const
             p.cuts.push_back({*other, *one});
         }
     }
-    std::sort(p.cuts.begin(), p.cuts.end());
+    std::ranges::sort(p.cuts);
     p.node = {};
 }
 

@@ -62,8 +62,6 @@ class FaultDraw
     PeerSource m_drawPeer;
 };
 
-double InSeconds(Nanos time);
-
 } // namespace ns3::faults
 
 #endif /* FAULT_DRAW_H */

@@ -72,9 +72,7 @@ FaultHost::IsUp() const
 bool
 FaultHost::IsHostDown() const
 {
-    return std::any_of(m_crashes.begin(), m_crashes.end(), [](const auto& crash) {
-        return crash.second;
-    });
+    return std::ranges::any_of(m_crashes, [](const auto& crash) { return crash.second; });
 }
 
 void
@@ -328,7 +326,7 @@ FaultHost::ApplyImpairments(const std::vector<uint32_t>& touched)
     }
     for (const uint32_t to : touched)
     {
-        if (sums.count(to) == 0)
+        if (!sums.contains(to))
         {
             network->ClearImpairment(HostIdAt(to));
         }

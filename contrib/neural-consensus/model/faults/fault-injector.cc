@@ -2,6 +2,7 @@
 
 #include "active-fault.h"
 #include "fault-kind.h"
+#include "model/codec/format.h"
 #include "model/environment/host/nanos.h"
 #include "model/environment/host/warm-up-end.h"
 
@@ -149,8 +150,8 @@ FaultInjector::Plan(const FaultSpec& spec)
 {
     const auto exists = [this](uint32_t id) { return id <= m_site->Size(); };
     const FaultParameters& p = spec.parameters;
-    const bool good = exists(p.node.id) && std::all_of(p.to.begin(), p.to.end(), exists) &&
-                      std::all_of(p.cuts.begin(), p.cuts.end(), [&](const Cut& cut) {
+    const bool good = exists(p.node.id) && std::ranges::all_of(p.to, exists) &&
+                      std::ranges::all_of(p.cuts, [&](const Cut& cut) {
                           return exists(cut.from) && exists(cut.to);
                       });
     NS_ABORT_MSG_IF(!good, FormatFault(spec) << " names a server that doesn't exist");
@@ -188,8 +189,8 @@ FaultInjector::ReportFailure(FaultKind kind, uint32_t server, const std::string&
     }
     if (server == 0 || server > m_site->Size())
     {
-        throw std::invalid_argument("reported failure of server " + std::to_string(server) +
-                                    ": expected 1 to " + std::to_string(m_site->Size()));
+        throw std::invalid_argument(
+            Format("reported failure of server {}: expected 1 to {}", server, m_site->Size()));
     }
     FaultSpec spec{kind, FaultSite::Now(), std::nullopt, DefaultParameters(kind)};
     spec.parameters.node = {FaultTarget::Role::ID, server};
@@ -434,7 +435,7 @@ FaultInjector::OnCrash(std::size_t key, uint32_t node)
 {
     for (const std::size_t i : std::set(m_running)) // a copy, since faults may end
     {
-        if (i != key && m_running.count(i) > 0)
+        if (i != key && m_running.contains(i))
         {
             m_planned[i]->active->OnCrash(node);
         }

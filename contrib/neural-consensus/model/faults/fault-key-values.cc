@@ -18,7 +18,7 @@ namespace
 void
 SortCuts(std::vector<Cut>& cuts)
 {
-    std::sort(cuts.begin(), cuts.end());
+    std::ranges::sort(cuts);
     cuts.erase(std::unique(cuts.begin(), cuts.end()), cuts.end());
 }
 
@@ -62,7 +62,7 @@ ParseServers(std::string_view text, uint32_t servers, std::vector<uint32_t>& ids
     for (const std::string_view part : Split(text, '.'))
     {
         uint32_t id = 0;
-        if (!ParseServer(part, servers, id) || std::find(ids.begin(), ids.end(), id) != ids.end())
+        if (!ParseServer(part, servers, id) || std::ranges::contains(ids, id))
         {
             return false;
         }

@@ -35,7 +35,7 @@ template <typename T, std::size_t N>
 bool
 ParseWord(std::string_view text, const std::array<const char*, N>& words, T& value)
 {
-    const auto at = std::find(words.begin(), words.end(), text);
+    const auto at = std::ranges::find(words, text);
     value = static_cast<T>(at - words.begin());
     return at != words.end();
 }
@@ -91,7 +91,7 @@ const FaultKey TO{"to",
                   "servers 1..%n, several joined by a dot, each at most once",
                   [](Text v, uint32_t n, P& p) {
                       const bool good = ParseServers(v, n, p.to);
-                      std::sort(p.to.begin(), p.to.end());
+                      std::ranges::sort(p.to);
                       return good;
                   },
                   [](const P& p) {

@@ -1,6 +1,7 @@
 #include "fault-kind.h"
 
 #include "fault-log.h"
+#include "model/codec/format.h"
 #include "model/codec/name-registry.h"
 
 #include <algorithm>
@@ -30,15 +31,12 @@ DescribeAll()
     {
         kinds.push_back(describe());
     }
-    std::sort(kinds.begin(), kinds.end(), [](const auto& a, const auto& b) {
-        return a.kind < b.kind;
-    });
+    std::ranges::sort(kinds, [](const auto& a, const auto& b) { return a.kind < b.kind; });
     for (std::size_t i = 0; i < std::max(kinds.size(), FAULT_KIND_COUNT); ++i)
     {
         if (i >= kinds.size() || kinds[i].kind != static_cast<FaultKind>(i))
         {
-            throw std::logic_error("fault kind " + std::to_string(i) +
-                                   " is described more or less than once");
+            throw std::logic_error(Format("fault kind {} is described more or less than once", i));
         }
     }
     return kinds;

@@ -41,7 +41,7 @@ WriteFaults(std::ostream& out, const FaultLog& log)
     {
         rows.push_back(&fault);
     }
-    std::stable_sort(rows.begin(), rows.end(), [](const FaultRecord* a, const FaultRecord* b) {
+    std::ranges::stable_sort(rows, [](const FaultRecord* a, const FaultRecord* b) {
         return a->span.start < b->span.start;
     });
     out << "start_s,end_s,kind,target,detail,class,cause\n";

@@ -1,6 +1,7 @@
 #include "fault-plan.h"
 
 #include "fault-kind.h"
+#include "model/codec/format.h"
 #include "model/codec/text-lines.h"
 #include "model/codec/text-table.h"
 #include "model/codec/text-values.h"
@@ -21,9 +22,8 @@ Printable(std::string_view text)
 {
     constexpr std::size_t longest = 160;
     std::string line(text.substr(0, longest));
-    std::replace_if(
-        line.begin(),
-        line.end(),
+    std::ranges::replace_if(
+        line,
         [](char c) { return static_cast<unsigned char>(c) < ' ' || c == '\x7f'; },
         '?');
     return text.size() > longest ? line + "..." : line;
@@ -40,7 +40,7 @@ FaultKind
 ParseKind(const std::string& fault, std::string_view name)
 {
     const std::vector<std::string>& names = FaultKindNames();
-    const auto at = std::find(names.begin(), names.end(), name);
+    const auto at = std::ranges::find(names, name);
     if (at == names.end())
     {
         Refuse(fault, name, "a kind of fault (one of " + codec::Join(names) + ")");
@@ -52,8 +52,7 @@ const FaultKey&
 FindKey(const std::string& fault, FaultKind kind, std::string_view name)
 {
     const std::vector<FaultKey>& keys = KeysOf(kind);
-    const auto at =
-        std::find_if(keys.begin(), keys.end(), [&](const FaultKey& k) { return name == k.name; });
+    const auto at = std::ranges::find_if(keys, [&](const FaultKey& k) { return name == k.name; });
     if (at == keys.end())
     {
         std::vector<std::string> known;
@@ -110,7 +109,7 @@ CheckCombination(const std::string& text,
         Refuse(text, text, "cut, groups, or node with direction, only one of them,");
     }
     const FaultParameters& p = fault.parameters;
-    if (std::find(p.to.begin(), p.to.end(), p.node.id) != p.to.end())
+    if (std::ranges::contains(p.to, p.node.id))
     {
         Refuse(text, FormatParameters(fault), "a receiver (to) other than the node itself");
     }
@@ -196,7 +195,7 @@ ParseFaultFile(std::istream& in, const std::string& name, uint32_t servers)
         }
         if (plan.size() == MOST_FAULTS)
         {
-            lines.Refuse("too many faults: expected " + std::to_string(MOST_FAULTS) + " at most");
+            lines.Refuse(Format("too many faults: expected {} at most", MOST_FAULTS));
         }
         try
         {
@@ -204,8 +203,7 @@ ParseFaultFile(std::istream& in, const std::string& name, uint32_t servers)
         }
         catch (const std::invalid_argument& error)
         {
-            throw std::invalid_argument(name + ":" + std::to_string(lines.Number()) + ": " +
-                                        error.what());
+            throw std::invalid_argument(Format("{}:{}: {}", name, lines.Number(), error.what()));
         }
     }
     return plan;

@@ -48,8 +48,7 @@ FormatCuts(const std::vector<Cut>& cuts)
     std::string text;
     for (const Cut& cut : cuts)
     {
-        const bool bothWays =
-            std::find(cuts.begin(), cuts.end(), Cut{cut.to, cut.from}) != cuts.end();
+        const bool bothWays = std::ranges::contains(cuts, Cut{cut.to, cut.from});
         if (bothWays && cut.from > cut.to)
         {
             continue;

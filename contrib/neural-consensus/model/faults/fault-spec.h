@@ -1,7 +1,8 @@
 #ifndef FAULT_SPEC_H
 #define FAULT_SPEC_H
 
-#include <chrono>
+#include "ns3/nanoseconds.h"
+
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -15,9 +16,6 @@
  */
 namespace ns3::faults
 {
-
-/** A moment of simulated time, or a span of it. */
-using Nanos = std::chrono::nanoseconds;
 
 /** Source of randomness: uniform in [0, 1), fresh at each call. */
 using UniformSource = std::function<double()>;
@@ -86,12 +84,7 @@ struct Cut
     uint32_t from{0};
     uint32_t to{0};
 
-    bool operator==(const Cut&) const = default;
-
-    bool operator<(const Cut& o) const
-    {
-        return from != o.from ? from < o.from : to < o.to;
-    }
+    auto operator<=>(const Cut&) const = default;
 };
 
 /** Which directions a server loses, all of it or a share. */

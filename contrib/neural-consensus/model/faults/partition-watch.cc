@@ -29,9 +29,9 @@ struct Partition
 
 /** @return whether the first look after the restart of one of its servers has found the cut */
 bool
-FollowsRestart(const faults::CutSpan& found, const faults::FaultLog& log, faults::Nanos interval)
+FollowsRestart(const faults::CutSpan& found, const faults::FaultLog& log, Nanos interval)
 {
-    return std::any_of(log.downs.begin(), log.downs.end(), [&](const faults::DownSpan& down) {
+    return std::ranges::any_of(log.downs, [&](const faults::DownSpan& down) {
         return (down.node == found.cut.from || down.node == found.cut.to) && down.span.end &&
                *down.span.end <= found.span.start && found.span.start <= *down.span.end + interval;
     });
@@ -39,13 +39,13 @@ FollowsRestart(const faults::CutSpan& found, const faults::FaultLog& log, faults
 
 /** @return a fault from the first cut to the end of the last one */
 faults::FaultRecord
-RecordOf(const Partition& partition, faults::Nanos interval)
+RecordOf(const Partition& partition, Nanos interval)
 {
-    constexpr faults::Nanos NEVER = faults::Nanos::max();
+    constexpr Nanos NEVER = Nanos::max();
     faults::FaultRecord record;
     std::set<faults::Cut> links;
-    faults::Nanos firstEnd = NEVER;
-    faults::Nanos lastEnd{};
+    Nanos firstEnd = NEVER;
+    Nanos lastEnd{};
     record.span.start = NEVER;
     for (const auto& [span, cut] : partition.cuts)
     {
@@ -126,7 +126,7 @@ PartitionWatch::Look()
         m_paths = std::make_unique<NetworkPaths>();
     }
     m_paths->Refresh();
-    const faults::Nanos now = ToNanos(Simulator::Now());
+    const Nanos now = ToNanos(Simulator::Now());
     for (uint32_t from = 1; from <= m_hosts.size(); ++from)
     {
         for (uint32_t to = 1; to <= m_hosts.size(); ++to)
@@ -146,7 +146,7 @@ PartitionWatch::Look()
         }
     }
     // A simulation that ends when no events are left still ends.
-    if (!std::all_of(m_hosts.begin(), m_hosts.end(), [](Ptr<HostNetwork> host) {
+    if (!std::ranges::all_of(m_hosts, [](Ptr<HostNetwork> host) {
             const auto server = ConsensusServer::Of(host->GetObject<Node>());
             return server && server->IsStopped();
         }))
@@ -170,11 +170,11 @@ PartitionWatch::AddTo(faults::FaultLog& log, const std::vector<faults::FaultReco
         all.push_back({{start, std::nullopt}, cut});
     }
     // A partition is all that one relay has cut, or else what is lost and comes back together.
-    std::map<std::pair<faults::Nanos, std::optional<faults::Nanos>>, Partition> partitions;
-    const faults::Nanos interval = ToNanos(m_interval);
+    std::map<std::pair<Nanos, std::optional<Nanos>>, Partition> partitions;
+    const Nanos interval = ToNanos(m_interval);
     for (faults::CutSpan& each : all)
     {
-        const auto cause = std::find_if(ofRelays.begin(), ofRelays.end(), [&](const auto& fault) {
+        const auto cause = std::ranges::find_if(ofRelays, [&](const auto& fault) {
             return fault.span.Contains(each.span.start) &&
                    (each.span.start <= fault.span.start + interval ||
                     FollowsRestart(each, log, interval));
@@ -203,8 +203,8 @@ PartitionWatch::AddTo(faults::FaultLog& log, const std::vector<faults::FaultReco
         log.faults.push_back(RecordOf(partition, interval));
     }
     const auto byStart = [](const auto& a, const auto& b) { return a.span.start < b.span.start; };
-    std::stable_sort(log.cuts.begin(), log.cuts.end(), byStart);
-    std::stable_sort(log.faults.begin(), log.faults.end(), byStart);
+    std::ranges::stable_sort(log.cuts, byStart);
+    std::ranges::stable_sort(log.faults, byStart);
 }
 
 } // namespace ns3

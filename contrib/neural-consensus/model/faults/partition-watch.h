@@ -58,8 +58,8 @@ class PartitionWatch : public Object
     Time m_interval;    //!< attribute Interval
     Time m_minDuration; //!< attribute MinDuration
     std::vector<Ptr<HostNetwork>> m_hosts;
-    std::unique_ptr<NetworkPaths> m_paths;       //!< from the first look on
-    std::map<faults::Cut, faults::Nanos> m_open; //!< since when a direction has no path
+    std::unique_ptr<NetworkPaths> m_paths; //!< from the first look on
+    std::map<faults::Cut, Nanos> m_open;   //!< since when a direction has no path
     std::vector<faults::CutSpan> m_ended;
     EventId m_next;
 };

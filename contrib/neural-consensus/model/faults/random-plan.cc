@@ -53,10 +53,9 @@ class PlanDrawer
         for (;;)
         {
             // The earliest lane next, so that the servers that are busy at this time are known.
-            Lane& lane =
-                *std::min_element(lanes.begin(), lanes.end(), [](const Lane& a, const Lane& b) {
-                    return a.next < b.next;
-                });
+            Lane& lane = *std::ranges::min_element(lanes, [](const Lane& a, const Lane& b) {
+                return a.next < b.next;
+            });
             if (lane.next >= m_options.duration)
             {
                 break;
@@ -79,7 +78,7 @@ class PlanDrawer
             plan.push_back(fault);
         }
         // The jitter inside a period may swap two starts.
-        std::stable_sort(plan.begin(), plan.end(), [](const FaultSpec& a, const FaultSpec& b) {
+        std::ranges::stable_sort(plan, [](const FaultSpec& a, const FaultSpec& b) {
             return a.start < b.start;
         });
         return plan;
@@ -119,10 +118,9 @@ class PlanDrawer
     static std::vector<uint32_t> TouchedServers(const FaultSpec& fault)
     {
         const std::vector<Cut>& cuts = fault.parameters.cuts;
-        const bool isLink =
-            !cuts.empty() && std::all_of(cuts.begin(), cuts.end(), [&](const Cut& cut) {
-                return cut == cuts.front() || Cut{cut.to, cut.from} == cuts.front();
-            });
+        const bool isLink = !cuts.empty() && std::ranges::all_of(cuts, [&](const Cut& cut) {
+            return cut == cuts.front() || Cut{cut.to, cut.from} == cuts.front();
+        });
         return isLink ? std::vector<uint32_t>{cuts.front().from, cuts.front().to}
                       : std::vector<uint32_t>{FaultyServer(fault)};
     }
@@ -232,8 +230,8 @@ GenerateRandomPlan(const RandomPlanOptions& options, const UniformSource& unifor
     Check(options.loss >= 0 && options.loss <= 1, "a loss of 0..1");
     Check(options.timeCompression > 0, "a time compression above 0");
     const std::vector<double> weights = AllWeights(options);
-    Check(std::all_of(weights.begin(), weights.end(), [](double w) { return w >= 0; }) &&
-              std::any_of(weights.begin(), weights.end(), [](double w) { return w > 0; }),
+    Check(std::ranges::all_of(weights, [](double w) { return w >= 0; }) &&
+              std::ranges::any_of(weights, [](double w) { return w > 0; }),
           "weights of 0 or more, one of them above 0,");
     for (std::size_t kind = 0; kind < weights.size(); ++kind)
     {
@@ -270,7 +268,7 @@ FaultyServer(const FaultSpec& fault)
     }
     for (const uint32_t candidate : {cuts.front().from, cuts.front().to})
     {
-        if (std::all_of(cuts.begin(), cuts.end(), [&](const Cut& cut) {
+        if (std::ranges::all_of(cuts, [&](const Cut& cut) {
                 return cut.from == candidate || cut.to == candidate;
             }))
         {

@@ -55,7 +55,7 @@ ClusterEstimate::ElectionCost() const
         }
     }
     // A majority without the leader has to write its votes.
-    std::sort(writes.begin(), writes.end());
+    std::ranges::sort(writes);
     const Nanos round =
         Round() + writes[std::min((VotingPeers().size() + 1) / 2, writes.size() - 1)];
     // Without an order, the winner may be far from the clients.

@@ -425,7 +425,7 @@ ClusterEstimate::IsFailedLeader(const ServerRecord& peer, Nanos now) const
                LastingLoss(*other, now).Total() < LastingLoss(peer, now).Total() + CLEARLY_LESS;
     };
     const std::vector<const ServerRecord*> voters = VotingPeers();
-    return didBetter(&m_own) || std::any_of(voters.begin(), voters.end(), didBetter);
+    return didBetter(&m_own) || std::ranges::any_of(voters, didBetter);
 }
 
 double

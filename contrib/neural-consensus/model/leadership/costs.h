@@ -24,8 +24,6 @@
 namespace ns3::leadership
 {
 
-using detection::Nanos;
-
 /** What an operator knows of a cluster and its clients. */
 struct Settings
 {
@@ -63,13 +61,6 @@ constexpr Nanos AFTERMATH = std::chrono::seconds(15);
 
 /** For about this long, a server remembers failures, and the reasons for its transfers. */
 constexpr Nanos MEMORY = std::chrono::minutes(5);
-
-/** @return a time in seconds */
-inline double
-InSeconds(Nanos time)
-{
-    return std::chrono::duration<double>(time).count();
-}
 
 /** @return the loss if each request waits this much longer */
 inline double

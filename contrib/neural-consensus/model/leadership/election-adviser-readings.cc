@@ -18,8 +18,6 @@
 namespace ns3
 {
 
-using leadership::Nanos;
-
 namespace
 {
 

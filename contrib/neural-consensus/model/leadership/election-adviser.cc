@@ -25,7 +25,6 @@ namespace ns3
 {
 
 using detection::FailureClass;
-using leadership::Nanos;
 
 NS_LOG_COMPONENT_DEFINE("ElectionAdviser");
 
@@ -207,7 +206,7 @@ ElectionAdviser::OnLiveness(uint32_t /* host */, bool up)
 bool
 ElectionAdviser::Watches(uint32_t peer) const
 {
-    return m_estimate->Peers().count(peer) > 0;
+    return m_estimate->Peers().contains(peer);
 }
 
 void

@@ -96,12 +96,12 @@ class ElectionAdviser : public Object, public detection::SuspicionSource
     bool MayLead(const detection::PeerArrival& arrival) const;
     void MarkVoters();
     leadership::OwnReadings ReadOwnHost();
-    void RecordOutcomes(leadership::Nanos now);
-    void ReviewSuccessors(leadership::Nanos now);
+    void RecordOutcomes(Nanos now);
+    void ReviewSuccessors(Nanos now);
     Time WriteTime();
     uint32_t OperatorsChoice() const;
-    void ReviewHold(leadership::Nanos now);
-    void ConsiderTransfer(leadership::Nanos now);
+    void ReviewHold(Nanos now);
+    void ConsiderTransfer(Nanos now);
 
     Time m_changeCost;     //!< attribute ChangeCost
     Time m_changeInterval; //!< attribute ChangeInterval
@@ -122,13 +122,13 @@ class ElectionAdviser : public Object, public detection::SuspicionSource
     leadership::OperatorHold m_hold;
     std::optional<leadership::TransferBackOff> m_backOff; //!< made at each start
     Transfer m_transfer;
-    std::map<uint32_t, Wait> m_waits;            //!< by peer
-    std::vector<uint32_t> m_ranking;             //!< of the successors, as the server was told last
-    std::optional<leadership::Nanos> m_rankedAt; //!< when that was; nothing unless the server leads
-    const char* m_loggedReason{nullptr};         //!< of the last advice
-    Time m_write;                                //!< fading mean of the disk's writes
-    Time m_diskMoved;                            //!< when it last finished a write or was seen idle
-    Time m_due;                                  //!< of the next tick
+    std::map<uint32_t, Wait> m_waits;    //!< by peer
+    std::vector<uint32_t> m_ranking;     //!< of the successors, as the server was told last
+    std::optional<Nanos> m_rankedAt;     //!< when that was; nothing unless the server leads
+    const char* m_loggedReason{nullptr}; //!< of the last advice
+    Time m_write;                        //!< fading mean of the disk's writes
+    Time m_diskMoved;                    //!< when it last finished a write or was seen idle
+    Time m_due;                          //!< of the next tick
     EventId m_tick;
     uint64_t m_life{0}; //!< work of earlier lives is void
     bool m_up{false};

@@ -14,8 +14,6 @@
 namespace ns3::leadership
 {
 
-using detection::Nanos;
-
 /** What the reports of a majority say of a server. */
 enum class Condition : uint8_t
 {

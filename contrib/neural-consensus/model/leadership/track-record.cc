@@ -56,9 +56,7 @@ TrackRecord::SkipReports(uint64_t requests, uint64_t late)
 void
 TrackRecord::Add(Nanos now, double lateShare)
 {
-    const auto worst = [this] {
-        return *std::max_element(m_lateShares.begin(), m_lateShares.end());
-    };
+    const auto worst = [this] { return *std::ranges::max_element(m_lateShares); };
     if (IsBad() && !IsKnown(now))
     {
         m_badChances = std::min(m_badChances + 1, MOST_BACK_OFF_DOUBLINGS);

@@ -26,11 +26,9 @@ constexpr const char* TOO_SOON =
 std::vector<uint32_t>
 InOrder(std::vector<std::pair<double, uint32_t>> ranked)
 {
-    std::sort(ranked.begin(), ranked.end());
+    std::ranges::sort(ranked);
     std::vector<uint32_t> ids(ranked.size());
-    std::transform(ranked.begin(), ranked.end(), ids.begin(), [](const auto& each) {
-        return each.second;
-    });
+    std::ranges::transform(ranked, ids.begin(), [](const auto& each) { return each.second; });
     return ids;
 }
 
@@ -186,8 +184,7 @@ RankSuccessors(const ClusterEstimate& estimate, const std::vector<uint32_t>& bef
             estimate.LeastLossUnder(peer, now).Total() + estimate.SilenceLoss(peer, now) +
             LossOfDelay(commit - peer.fitness.commit) +
             LOSS_OF_RECORD_IN_ORDER * peer.asLeader.ExcessOver(estimate.Own().asLeader, now);
-        const auto place =
-            static_cast<double>(std::find(before.begin(), before.end(), id) - before.begin());
+        const auto place = static_cast<double>(std::ranges::find(before, id) - before.begin());
         if (peer.LastHeartbeat())
         {
             ranked.emplace_back(loss + place * (SHARE_OF_A_PLACE * loss + LOSS_OF_A_PLACE), id);

@@ -143,10 +143,9 @@ ElectionCluster::LetOut(uint32_t server, raft::Message& message)
 void
 ElectionCluster::OnStep(const raft::RaftCore& core, const raft::Update& update)
 {
-    const auto appends =
-        std::count_if(update.messages.begin(), update.messages.end(), [](const auto& outgoing) {
-            return std::holds_alternative<raft::AppendEntries>(outgoing.message.body);
-        });
+    const auto appends = std::ranges::count_if(update.messages, [](const auto& outgoing) {
+        return std::holds_alternative<raft::AppendEntries>(outgoing.message.body);
+    });
     m_heartbeating = core.GetRole() == raft::Role::LEADER && update.roleChanges.empty() &&
                      appends + 1 == static_cast<std::ptrdiff_t>(m_servers.size());
     if (m_heartbeating)
@@ -170,7 +169,7 @@ ElectionCluster::OnReceive(const raft::Message& message, uint64_t)
 bool
 ElectionCluster::IsSettled(const raft::RaftCore& leader) const
 {
-    return std::all_of(m_servers.begin(), m_servers.end(), [&](const auto& server) {
+    return std::ranges::all_of(m_servers, [&](const auto& server) {
         const raft::RaftCore* core = server->GetCore();
         return core && core->GetTerm() == leader.GetTerm() && core->GetLeader() == leader.GetId() &&
                core->GetDurableIndex() == leader.GetLastIndex() &&
@@ -193,7 +192,7 @@ ElectionCluster::Diverge(const raft::RaftCore& leader)
 bool
 ElectionCluster::HasDiverged(const raft::RaftCore& leader) const
 {
-    return std::all_of(m_lastIndex.begin(), m_lastIndex.end(), [&](const auto& limit) {
+    return std::ranges::all_of(m_lastIndex, [&](const auto& limit) {
         const raft::RaftCore* core = Server(limit.first)->GetCore();
         return core && core->GetLastIndex() == limit.second &&
                core->GetDurableIndex() == limit.second && core->GetLeader() == leader.GetId() &&
@@ -204,7 +203,7 @@ ElectionCluster::HasDiverged(const raft::RaftCore& leader) const
 bool
 ElectionCluster::HasOvershot() const
 {
-    return std::any_of(m_lastIndex.begin(), m_lastIndex.end(), [&](const auto& limit) {
+    return std::ranges::any_of(m_lastIndex, [&](const auto& limit) {
         const raft::RaftCore* core = Server(limit.first)->GetCore();
         return core && core->GetLastIndex() > limit.second;
     });

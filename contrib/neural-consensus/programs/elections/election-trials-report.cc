@@ -1,12 +1,11 @@
 #include "election-trials-report.h"
 
+#include "model/codec/format.h"
 #include "programs/files/row-writer.h"
 
 #include <algorithm>
 #include <cmath>
-#include <cstdio>
 #include <numeric>
-#include <ostream>
 
 namespace ns3
 {
@@ -50,33 +49,26 @@ PrintElectionTrials(const std::vector<ElectionTrial>& trials, std::ostream& out)
     out << "Trials: " << trials.size() << ", given up: " << trials.size() - times.size() << "\n";
     if (!times.empty())
     {
-        std::sort(times.begin(), times.end());
+        std::ranges::sort(times);
         const auto at = [&](double share) {
             return times[static_cast<std::size_t>(
                 std::lround(share * static_cast<double>(times.size() - 1)))];
         };
         const double mean =
             std::accumulate(times.begin(), times.end(), 0.0) / static_cast<double>(times.size());
-        char line[160];
-        std::snprintf(line,
-                      sizeof(line),
-                      "Time without a leader in ms: shortest %.1f, mean %.1f, median %.1f, "
-                      "99 %% %.1f, longest %.1f\n",
-                      times.front(),
-                      mean,
-                      at(0.5),
-                      at(0.99),
-                      times.back());
-        out << line;
+        out << Format(
+            "Time without a leader in ms: shortest {:.1f}, mean {:.1f}, median {:.1f}, 99 "
+            "% {:.1f}, longest {:.1f}\n",
+            times.front(),
+            mean,
+            at(0.5),
+            at(0.99),
+            times.back());
     }
-    char line[120];
-    std::snprintf(line,
-                  sizeof(line),
-                  "Election terms: %llu, of which %llu (%.1f %%) brought no leader\n",
-                  static_cast<unsigned long long>(terms),
-                  static_cast<unsigned long long>(lost),
+    out << Format("Election terms: {}, of which {} ({:.1f} %) brought no leader\n",
+                  terms,
+                  lost,
                   terms > 0 ? 100.0 * static_cast<double>(lost) / static_cast<double>(terms) : 0.0);
-    out << line;
 }
 
 } // namespace ns3

@@ -2,6 +2,7 @@
 
 #include "election-cluster.h"
 #include "election-trials-report.h"
+#include "model/codec/format.h"
 #include "programs/files/atomic-file.h"
 #include "programs/options/pass-progress.h"
 
@@ -85,10 +86,10 @@ Trials::Run()
     m_progress.Clear();
     if (m_done.size() < m_options.trials)
     {
-        throw std::runtime_error("the cluster has not been ready for trial " +
-                                 std::to_string(m_done.size() + 1) +
-                                 " for 100 times --give-up: expected settings under which a leader "
-                                 "can be elected and stays");
+        throw std::runtime_error(
+            Format("the cluster has not been ready for trial {} for 100 times --give-up: "
+                   "expected settings under which a leader can be elected and stays",
+                   m_done.size() + 1));
     }
     return std::move(m_done);
 }

@@ -1,5 +1,6 @@
 #include "atomic-file.h"
 
+#include "model/codec/format.h"
 #include "run-folder.h"
 
 #include <cerrno>
@@ -36,7 +37,7 @@ AtomicFile::AtomicFile(std::string path)
         ThrowUnwritable(m_path, "expected a regular file or a new name");
     }
     RefuseFileOfRun(m_path);
-    std::string temporary = m_path + ".part" + std::to_string(::getpid());
+    std::string temporary = Format("{}.part{}", m_path, ::getpid());
     m_stream.open(temporary, std::ios::binary | std::ios::trunc);
     if (!m_stream)
     {

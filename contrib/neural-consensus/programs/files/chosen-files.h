@@ -22,7 +22,7 @@ struct ChosenFiles
 {
     bool Writes(const char* name) const
     {
-        return !folder.empty() && names.count(name) > 0;
+        return !folder.empty() && names.contains(name);
     }
 
     std::string PathOf(const char* name) const

@@ -121,8 +121,8 @@ ClusterFlowProbe::Install(const ConsensusTopology& topology)
     }
     for (auto node = NodeList::Begin(); node != NodeList::End(); ++node)
     {
-        probe->Watch<Ipv4L3Protocol, Ipv4Header>(*node, ipv4, hosts.count(*node) > 0);
-        probe->Watch<Ipv6L3Protocol, Ipv6Header>(*node, ipv6, hosts.count(*node) > 0);
+        probe->Watch<Ipv4L3Protocol, Ipv4Header>(*node, ipv4, hosts.contains(*node));
+        probe->Watch<Ipv6L3Protocol, Ipv6Header>(*node, ipv6, hosts.contains(*node));
         WatchDrops(*node, [probe](const PacketDrop& drop) { probe->OnDrop(drop); });
         probe->m_seesAllDrops = probe->m_seesAllDrops && TracesAllDrops(*node);
     }

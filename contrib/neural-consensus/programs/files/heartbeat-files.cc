@@ -71,7 +71,7 @@ ArrivalLog::Write(const ChosenFiles& files, const char* name) const
     const auto flush = [&] {
         if (simultaneous.size() > 1)
         {
-            std::stable_sort(simultaneous.begin(), simultaneous.end(), [](auto& a, auto& b) {
+            std::ranges::stable_sort(simultaneous, [](auto& a, auto& b) {
                 return std::tie(a.observer, a.target) < std::tie(b.observer, b.target);
             });
         }
@@ -139,11 +139,11 @@ HeartbeatFiles::Watch(Ptr<HeartbeatMonitor> monitor)
 void
 HeartbeatFiles::OnSent(uint32_t from, uint32_t to, uint64_t sequence)
 {
-    if (m_heartbeats && m_pairs.count({to, from}) > 0)
+    if (m_heartbeats && m_pairs.contains({to, from}))
     {
         m_heartbeats->Send(to, from, sequence);
     }
-    if (m_roundTrips && m_pairs.count({from, to}) > 0)
+    if (m_roundTrips && m_pairs.contains({from, to}))
     {
         m_roundTrips->Send(from, to, sequence);
     }

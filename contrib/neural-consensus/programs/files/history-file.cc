@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "history-file.h"
 
+#include "model/codec/format.h"
 #include "model/environment/host/nanos.h"
 
 #include "ns3/simulator.h"
 
-#include <format>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <tuple>
@@ -18,13 +18,13 @@ HistoryFile::Add(const ClientOperation& operation)
 {
     // Times are written as text, since a JSON library rounds or shortens numbers.
     const std::string text =
-        std::format(R"({{"client":{},"op":"{}","key":{},"value":{},"call":{},"ret":{}}})",
-                    operation.client,
-                    operation.put ? "put" : "get",
-                    nlohmann::json(operation.key).dump(),
-                    nlohmann::json(operation.known || operation.put ? operation.value : "").dump(),
-                    FormatFileTime(operation.call),
-                    operation.known ? FormatFileTime(operation.ret) : "-1");
+        Format(R"({{"client":{},"op":"{}","key":{},"value":{},"call":{},"ret":{}}})",
+               operation.client,
+               operation.put ? "put" : "get",
+               nlohmann::json(operation.key).dump(),
+               nlohmann::json(operation.known || operation.put ? operation.value : "").dump(),
+               FormatFileTime(operation.call),
+               operation.known ? FormatFileTime(operation.ret) : "-1");
     const auto now = ToNanos(Simulator::Now());
     m_lines.Add({ToNanos(operation.call), operation.client, operation.request, now, text.size()});
     m_texts.Append(text);

@@ -1,6 +1,7 @@
 #include "history-reader.h"
 
 #include "line-reader.h"
+#include "model/codec/format.h"
 #include "model/codec/json-text.h"
 #include "model/codec/table-columns.h"
 #include "model/codec/text-values.h"
@@ -199,8 +200,7 @@ class Puts
         {
             Refuse("value",
                    put.value,
-                   std::string(expected) + ", but line " + std::to_string(place->second) +
-                       " puts it to the same key");
+                   Format("{}, but line {} puts it to the same key", expected, place->second));
         }
     }
 
@@ -319,7 +319,7 @@ ReadHistory(const std::string& path, std::vector<std::size_t>* numbers)
     }
     catch (const std::invalid_argument& e)
     {
-        throw std::runtime_error(path + ":" + std::to_string(lines.Number()) + ": " + e.what());
+        throw std::runtime_error(Format("{}:{}: {}", path, lines.Number(), e.what()));
     }
     return operations;
 }

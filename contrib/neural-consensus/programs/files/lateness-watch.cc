@@ -16,7 +16,7 @@ namespace
 std::vector<Time>
 Sorted(std::vector<Time> times)
 {
-    std::sort(times.begin(), times.end());
+    std::ranges::sort(times);
     return times;
 }
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "measurement-file.h"
 
+#include "model/codec/format.h"
 #include "model/environment/host/nanos.h"
 
 #include <cmath>
-#include <format>
 
 namespace ns3
 {
@@ -66,7 +66,7 @@ MeasurementFile::Take(const NeuralObserver& observer,
     std::string cells;
     for (const float value : highest->second)
     {
-        cells += std::isnan(value) ? "," : value == 0 ? "0," : std::format("{:.5g},", value);
+        cells += std::isnan(value) ? "," : value == 0 ? "0," : Format("{:.5g},", value);
     }
     cells.pop_back();
     m_file->Add(time, observer.GetObserver(), target, cells);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "network-animation.h"
 
+#include "model/codec/format.h"
 #include "model/environment/host/warm-up-end.h"
 #include "model/environment/net/host-id.h"
 #include "network-layout.h"
@@ -82,7 +83,7 @@ NetworkAnimation::Draw(const ConsensusTopology& topology)
         const NetworkLayout::Symbol& symbol = layout.symbols[id];
         const bool isHost = id < topology.HostCount();
         const std::string size = FormatFileNumber(layout.extent / (isHost ? 25 : 40));
-        const std::string update = "\" t=\"0\" id=\"" + std::to_string(id) + "\" ";
+        const std::string update = Format("\" t=\"0\" id=\"{}\" ", id);
         out << "<node id=\"" << id << "\" sysId=\"0\" locX=\""
             << FormatFileNumber(symbol.position.x) << "\" locY=\""
             << FormatFileNumber(symbol.position.y) << "\" />\n"
@@ -249,8 +250,7 @@ void
 NetworkAnimation::Show(uint32_t id)
 {
     Server& server = m_servers[id - 1];
-    std::string text =
-        "server-" + std::to_string(id) + (server.role.empty() ? "" : " ") + server.role;
+    std::string text = Format("server-{}{}{}", id, server.role.empty() ? "" : " ", server.role);
     for (const std::string& fault : server.faults)
     {
         text += ", " + fault;

@@ -3,6 +3,7 @@
 #include "atomic-file.h"
 #include "cluster-flow-probe.h"
 #include "ip-packets.h"
+#include "model/codec/format.h"
 #include "model/environment/net/radio-links.h"
 #include "text-traces.h"
 
@@ -118,7 +119,7 @@ NetworkCaptures::EnablePcap(const ConsensusTopology& topology)
         for (uint32_t i = 0; i < devices.GetN(); ++i)
         {
             CapturePcap(devices.Get(i),
-                        folder + "/" + topology.HostName(host) + "-" + std::to_string(i),
+                        Format("{}/{}-{}", folder, topology.HostName(host), i),
                         *m_files);
         }
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "network-layout.h"
 
+#include "model/codec/format.h"
+
 #include "ns3/channel-list.h"
 #include "ns3/csma-channel.h"
 #include "ns3/ipv4.h"
@@ -50,7 +52,7 @@ LabelOfNode(Ptr<Node> node)
             word = known->second;
         }
     }
-    return word + "-" + std::to_string(node->GetId());
+    return Format("{}-{}", word, node->GetId());
 }
 
 void
@@ -158,7 +160,7 @@ PlaceBetweenNeighbours(const std::vector<std::size_t>& indices,
         const auto coincides = [&](const NetworkLayout::Symbol& other) {
             return &other != &symbol && CalculateDistance(other.position, symbol.position) < gap;
         };
-        while (std::any_of(layout.symbols.begin(), layout.symbols.end(), coincides))
+        while (std::ranges::any_of(layout.symbols, coincides))
         {
             symbol.position.y += gap;
         }
@@ -202,7 +204,7 @@ PlaceSymbols(std::size_t hosts, NetworkLayout& layout)
     const auto switchOf = [&](std::size_t index) {
         return neighbours[index].size() == 1 ? neighbours[index][0] : 0;
     };
-    std::stable_sort(outer.begin(), outer.end(), [&](std::size_t a, std::size_t b) {
+    std::ranges::stable_sort(outer, [&](std::size_t a, std::size_t b) {
         return switchOf(a) < switchOf(b);
     });
     PlaceOnCircle(outer, centre, radius, layout);

@@ -26,7 +26,7 @@ VerdictHeader()
     std::string header = "time_s,observer,target,class,confidence,anomaly";
     for (std::string name : neural::FailureClassNames())
     {
-        std::replace(name.begin(), name.end(), '-', '_');
+        std::ranges::replace(name, '-', '_');
         header += ",p_" + name;
     }
     return header + ",detector,tick_class,cause,reason,proven_liar";

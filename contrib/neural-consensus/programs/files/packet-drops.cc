@@ -288,7 +288,7 @@ TracesAllDrops(Ptr<Node> node)
                                              "ns3::SimpleNetDevice"};
     for (uint32_t i = 0; i < node->GetNDevices(); ++i)
     {
-        if (wired.count(node->GetDevice(i)->GetInstanceTypeId().GetName()) == 0)
+        if (!wired.contains(node->GetDevice(i)->GetInstanceTypeId().GetName()))
         {
             return false;
         }

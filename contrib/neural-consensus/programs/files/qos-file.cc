@@ -1,9 +1,9 @@
 #include "qos-file.h"
 
+#include "model/codec/format.h"
 #include "model/detector/neural/shipped-file.h"
 #include "row-writer.h"
 
-#include <cstdio>
 #include <optional>
 
 namespace ns3
@@ -23,9 +23,7 @@ Number(std::optional<double> number)
 std::string
 Seconds9(std::optional<double> seconds)
 {
-    char text[48];
-    std::snprintf(text, sizeof(text), "%.9f", seconds.value_or(0));
-    return seconds ? text : "";
+    return seconds ? Format("{:.9f}", *seconds) : "";
 }
 
 /** Median, 99th percentile and maximum, each after a comma. */
@@ -45,10 +43,15 @@ ServerField(uint32_t id)
 }
 
 std::string
-ToText(const detection::DetectorParameters& parameters)
+KeysText(const detection::DetectorSpec& spec)
 {
+    detection::DetectorParameters stored;
+    for (const auto& [key, value] : spec.parameters)
+    {
+        stored[detection::StoredKey(spec.name, key)] = value;
+    }
     std::string text;
-    for (const auto& [key, value] : parameters)
+    for (const auto& [key, value] : stored)
     {
         // The same text wherever the project is installed.
         text += (text.empty() ? "" : ",") + key + '=' + neural::NameOfShippedFile(value);
@@ -71,8 +74,8 @@ void
 QosFile::Add(const Subject& subject, const detection::QosStatistics& qos)
 {
     m_file.Stream() << ServerField(subject.observer) << ',' << ServerField(subject.target) << ','
-                    << subject.spec.name << ',' << FormatFileText(ToText(subject.spec.parameters))
-                    << ',' << FormatFileNumber(qos.Hours()) << ',' << subject.heartbeats << ','
+                    << subject.spec.name << ',' << FormatFileText(KeysText(subject.spec)) << ','
+                    << FormatFileNumber(qos.Hours()) << ',' << subject.heartbeats << ','
                     << qos.mistakes.Count() << ',' << Number(qos.MistakesPerHour()) << ','
                     << Seconds9(qos.recurrences.MeanSeconds()) << ','
                     << Seconds9(qos.mistakes.MeanSeconds()) << ',' << Number(qos.QueryAccuracy())

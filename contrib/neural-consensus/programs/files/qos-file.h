@@ -16,7 +16,7 @@ namespace ns3
 std::string ServerField(uint32_t id);
 
 /** @return key=value,... as after the name of a detector, keys in order; empty without any */
-std::string ToText(const detection::DetectorParameters& parameters);
+std::string KeysText(const detection::DetectorSpec& spec);
 
 /**
  * Writes quality of service as a table (`qos.csv`, doc/reference/files.md), one row for each

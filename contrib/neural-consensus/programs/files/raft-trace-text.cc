@@ -1,7 +1,7 @@
 #include "raft-trace-text.h"
 
-#include <cinttypes>
-#include <cstdio>
+#include "model/codec/format.h"
+
 #include <variant>
 
 namespace ns3::raft_trace
@@ -24,9 +24,7 @@ HashOf(const Entry& entry)
             hash = (hash ^ byte) * 0x100000001b3;
         }
     }
-    char text[20];
-    std::snprintf(text, sizeof(text), "\"%016" PRIx64 "\"", hash);
-    return text;
+    return Format("\"{:016x}\"", hash);
 }
 
 std::string

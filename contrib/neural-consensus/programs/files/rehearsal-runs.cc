@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "rehearsal-runs.h"
 
+#include "model/codec/format.h"
 #include "model/codec/text-values.h"
 #include "model/detector/neural/shipped-file.h"
 #include "provenance.h"
@@ -11,7 +12,6 @@
 #include <deque>
 #include <fcntl.h>
 #include <filesystem>
-#include <format>
 #include <fstream>
 #include <mutex>
 #include <ranges>
@@ -52,9 +52,9 @@ OptionsOfRehearsal(int run)
                                      "--warm-up=40s",
                                      "--duration=75s",
                                      "--random-network",
-                                     std::format("--topology={}", networks[run % networks.size()]),
-                                     std::format("--nodes={}", sizes[run % sizes.size()]),
-                                     std::format("--seed={}", FIRST_REHEARSED_SEED + run),
+                                     Format("--topology={}", networks[run % networks.size()]),
+                                     Format("--nodes={}", sizes[run % sizes.size()]),
+                                     Format("--seed={}", FIRST_REHEARSED_SEED + run),
                                      conditions[run % conditions.size()]};
     if (run % 5 != 4)
     {
@@ -97,8 +97,7 @@ FolderOfRehearsal(const fs::path& simulator)
     {
         build += codec::Join(OptionsOfRehearsal(run));
     }
-    return base / "neural-consensus/rehearsal" /
-           std::format("{:016x}", std::hash<std::string>()(build));
+    return base / "neural-consensus/rehearsal" / Format("{:016x}", std::hash<std::string>()(build));
 }
 
 /** Removes the runs of other builds once they have not been used for a week. */

@@ -89,7 +89,7 @@ FirstThatNeeds(RunFile::Needs need, const std::set<std::string>& names)
 {
     for (const RunFile& file : RunFiles())
     {
-        if (file.needs == need && names.count(file.name) > 0)
+        if (file.needs == need && names.contains(file.name))
         {
             return &file;
         }

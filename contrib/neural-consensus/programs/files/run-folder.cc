@@ -2,6 +2,7 @@
 #include "run-folder.h"
 
 #include "atomic-file.h"
+#include "model/codec/format.h"
 #include "run-files.h"
 
 #include <algorithm>
@@ -272,7 +273,7 @@ RunFolder::RefuseStrangers() const
         }
         for (const std::string& file : found)
         {
-            if (m_replaced.count(file) == 0)
+            if (!m_replaced.contains(file))
             {
                 Refuse((folder / file).string() +
                        " is in the way, and no run wrote it: expected another folder, or this "
@@ -318,7 +319,7 @@ RunFolder::List() const
 {
     std::set<std::string> files = Written();
     files.insert(SUMMARY);
-    if (m_files.count("report.html") > 0)
+    if (m_files.contains("report.html"))
     {
         files.insert("report.html");
     }
@@ -366,7 +367,7 @@ RunFolder::MakeSureOfPlace() const
         std::string kept;
         for (int i = 1; kept.empty() || fs::exists(kept); ++i)
         {
-            kept = m_path + "/run-" + std::to_string(i);
+            kept = Format("{}/run-{}", m_path, i);
         }
         fs::rename(Unfinished(), kept);
         throw std::runtime_error(std::string(error.what()) + "; the run is in " + kept);

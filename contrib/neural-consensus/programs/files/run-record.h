@@ -75,7 +75,7 @@ struct LeaderCommits
 /** A server is the first to commit an entry or a block, or a leader makes its first commit. */
 struct CommitRecord
 {
-    detection::Nanos time{};
+    Nanos time{};
     uint64_t server{0};
     uint64_t index{0};
 };
@@ -91,8 +91,8 @@ struct FailedTransferRecord
 /** A client's request that has ended. */
 struct RequestRecord
 {
-    detection::Nanos call{};   //!< when it was made
-    detection::Nanos waited{}; //!< until its answer, or until it was given up or cut off
+    Nanos call{};   //!< when it was made
+    Nanos waited{}; //!< until its answer, or until it was given up or cut off
     bool isAnswered{false};
     bool isWrite{false};
     bool isCutOff{false}; //!< still under way when its client stopped

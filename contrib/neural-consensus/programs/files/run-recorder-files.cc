@@ -73,7 +73,7 @@ RunRecorder::WriteTruth(const char* name,
                         std::vector<ObserverPair> pairs,
                         Time end) const
 {
-    std::sort(pairs.begin(), pairs.end());
+    std::ranges::sort(pairs);
     const FileProgress progress = m_files.Watch(name);
     AtomicFile file(m_files.PathOf(name));
     faults::TruthTable table(file.Stream(), std::move(columns));

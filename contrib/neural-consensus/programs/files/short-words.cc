@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: MIT
 #include "short-words.h"
 
+#include "model/codec/format.h"
 #include "model/codec/text-values.h"
 #include "model/faults/fault-key-values.h"
 
 #include <algorithm>
 #include <array>
 #include <boost/algorithm/string/predicate.hpp>
-#include <iomanip>
 #include <limits>
 #include <map>
 #include <set>
-#include <sstream>
 
 namespace ns3
 {
@@ -63,8 +62,7 @@ PlaceOf(std::string_view target)
     const bool isOneLink = target.find('/') == std::string_view::npos;
     const std::string groups = isOneLink ? "" : GroupsBetween(links.cuts);
     const std::string list = groups.empty() ? std::string(target) : groups;
-    return list.size() <= LONGEST_LIST ? list
-                                       : "of " + std::to_string(links.cuts.size()) + " paths";
+    return list.size() <= LONGEST_LIST ? list : Format("of {} paths", links.cuts.size());
 }
 
 /** @return "server 3 crashed" for "3 crashed"; a text that begins with no id stays as it is */
@@ -84,30 +82,25 @@ WithServer(std::string_view words)
 std::string
 Counted(uint64_t count, const std::string& one, const std::string& several)
 {
-    return std::to_string(count) + " " + (count == 1 ? one : several);
+    return Format("{} {}", count, count == 1 ? one : several);
 }
 
 std::string
 OutOf(std::size_t part, std::size_t all)
 {
-    return all == 0 ? "-" : std::to_string(part) + " of " + std::to_string(all);
+    return all == 0 ? "-" : Format("{} of {}", part, all);
 }
 
 std::string
 RoundedSeconds(Time time)
 {
     const double seconds = time.GetSeconds();
-    std::ostringstream text;
     if (seconds > 0 && seconds < 0.0095)
     {
-        text << std::setprecision(1) << 1000 * seconds << " ms";
+        return Format("{:.1g} ms", 1000 * seconds);
     }
-    else
-    {
-        const int decimals = seconds == 0 || seconds >= 9.95 ? 0 : seconds >= 0.995 ? 1 : 2;
-        text << std::fixed << std::setprecision(decimals) << seconds << " s";
-    }
-    return text.str();
+    const int decimals = seconds == 0 || seconds >= 9.95 ? 0 : seconds >= 0.995 ? 1 : 2;
+    return Format("{:.{}f} s", seconds, decimals);
 }
 
 std::string
@@ -175,7 +168,7 @@ BetterOutcome(const std::string& one, const std::string& other)
 {
     constexpr std::array ORDER{"right", "repeated", "partly right", "wrong", "missed"};
     const auto placeOf = [&ORDER](const std::string& outcome) {
-        return std::find(ORDER.begin(), ORDER.end(), outcome);
+        return std::ranges::find(ORDER, outcome);
     };
     return placeOf(other) < placeOf(one) ? other : one;
 }

@@ -1,12 +1,11 @@
 #include "tendermint-trace.h"
 
+#include "model/codec/format.h"
 #include "model/environment/host/warm-up-end.h"
 #include "row-writer.h"
 
 #include "ns3/simulator.h"
 
-#include <cinttypes>
-#include <cstdio>
 #include <variant>
 
 namespace ns3
@@ -35,12 +34,7 @@ Field(const char* name, const std::string& text)
 std::string
 ValueText(ValueId value)
 {
-    char text[17] = "";
-    if (value != NIL)
-    {
-        std::snprintf(text, sizeof(text), "%016" PRIx64, value);
-    }
-    return text;
+    return value == NIL ? "" : Format("{:016x}", value);
 }
 
 std::string

@@ -4,6 +4,7 @@
 #include "text-traces.h"
 
 #include "ip-packets.h"
+#include "model/codec/format.h"
 #include "model/environment/net/radio-links.h"
 #include "packet-drops.h"
 
@@ -177,7 +178,7 @@ PrintHost(const ConsensusTopology& topology,
     std::map<const NetDevice*, TraceFile> files;
     for (uint32_t i = 0; i < devices.GetN(); ++i)
     {
-        const std::string name = topology.HostName(host) + "-" + std::to_string(i) + ".tr";
+        const std::string name = Format("{}-{}.tr", topology.HostName(host), i);
         const TraceFile file = traces.OpenText(folder + "/" + name);
         PrintDevice(devices.Get(i), file);
         files[PeekPointer(devices.Get(i))] = file;
@@ -223,7 +224,7 @@ EnableTextTraces(const ConsensusTopology& topology,
     const auto file = std::make_shared<TraceFile>();
     for (auto node = NodeList::Begin(); node != NodeList::End(); ++node)
     {
-        if (hosts.count(*node) > 0)
+        if (hosts.contains(*node))
         {
             continue;
         }

@@ -38,9 +38,9 @@ AddUninjected(Condition condition, const TimeSet& times, std::vector<TrueFact>& 
 bool
 IsOfFullQueue(Path path, TimeSpan silence, const std::vector<Congestion>& congestion)
 {
-    return std::any_of(congestion.begin(), congestion.end(), [&](const Congestion& queue) {
+    return std::ranges::any_of(congestion, [&](const Congestion& queue) {
         const bool isOnPath =
-            queue.server == path.from || queue.server == path.to || queue.paths.count(path) > 0;
+            queue.server == path.from || queue.server == path.to || queue.paths.contains(path);
         return queue.cause == Congestion::Cause::QUEUE && isOnPath &&
                2 * queue.times.Within(silence).Length() >= silence.Length();
     });
@@ -97,7 +97,7 @@ AllFacts(const faults::FaultHistory& history,
             AddUninjected({Condition::DOWN, down.node}, TimeSet(Until(run.end, down.span)), facts);
         }
     }
-    std::stable_sort(facts.begin(), facts.end(), [](const TrueFact& a, const TrueFact& b) {
+    std::ranges::stable_sort(facts, [](const TrueFact& a, const TrueFact& b) {
         return a.incident.span.start < b.incident.span.start;
     });
     return facts;
@@ -188,7 +188,7 @@ ClusterTruth::Servers() const
 bool
 ClusterTruth::IsWatched(Path path) const
 {
-    return m_watched.count(path) > 0;
+    return m_watched.contains(path);
 }
 
 const TimeSet&
@@ -227,7 +227,7 @@ ClusterTruth::FactsIn(TimeSpan window) const
     {
         found.push_back(&fact);
     }
-    auto later = std::partition_point(m_facts.begin(), m_facts.end(), [&](const TrueFact& fact) {
+    auto later = std::ranges::partition_point(m_facts, [&](const TrueFact& fact) {
         return fact.incident.span.start <= window.start;
     });
     for (; later != m_facts.end() && later->incident.span.start < window.end; ++later)
@@ -240,7 +240,7 @@ ClusterTruth::FactsIn(TimeSpan window) const
 bool
 ClusterTruth::IsInjected(const TrueFact& fact) const
 {
-    return std::any_of(fact.faults.begin(), fact.faults.end(), [this](std::size_t place) {
+    return std::ranges::any_of(fact.faults, [this](std::size_t place) {
         return !m_labels.History().Log().faults.at(place).ofNetwork;
     });
 }

@@ -90,7 +90,7 @@ IsExplainedByCongestion(const neural::Incident& spell, const ClusterTruth& truth
                    .IsEmpty();
     };
     const std::vector<SlowPlace> places = PlacesOf(spell, span, truth);
-    return !places.empty() && std::all_of(places.begin(), places.end(), wasSlow);
+    return !places.empty() && std::ranges::all_of(places, wasSlow);
 }
 
 } // namespace ns3::judge

@@ -10,7 +10,7 @@ namespace ns3::judge
 namespace
 {
 
-constexpr TimeSet::Nanos BUSY_SLOT = std::chrono::milliseconds(250);
+constexpr Nanos BUSY_SLOT = std::chrono::milliseconds(250);
 
 /** Features show slowness for so long after its end. */
 constexpr std::chrono::seconds AFTER_CONGESTION{2};
@@ -20,7 +20,7 @@ std::map<neural::Link, TimeSet>
 WhenSlownessShows(const std::vector<Congestion>& congestion)
 {
     std::map<neural::Link, TimeSet> shown;
-    const TimeSet::Nanos upToLastTick = AFTER_CONGESTION + TimeSet::Nanos(1);
+    const Nanos upToLastTick = AFTER_CONGESTION + Nanos(1);
     for (const Congestion& slowness : congestion)
     {
         if (slowness.server != 0)

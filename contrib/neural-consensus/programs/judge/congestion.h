@@ -50,9 +50,9 @@ class MostOfTheTime
     TimeSet Times() const;
 
   private:
-    TimeSpan m_slot;         //!< in which the last span has ended
-    TimeSet::Nanos m_held{}; //!< within that slot
-    TimeSet m_slots;         //!< in which it held for half of the time
+    TimeSpan m_slot; //!< in which the last span has ended
+    Nanos m_held{};  //!< within that slot
+    TimeSet m_slots; //!< in which it held for half of the time
 };
 
 /**

@@ -18,7 +18,7 @@ Involves(const Incident& incident, uint32_t server)
     const auto endsThere = [server](Path path) { return path.from == server || path.to == server; };
     return server != 0 &&
            (incident.server == server || incident.detail == Incident::Detail::ALL_DOWN ||
-            std::any_of(incident.paths.begin(), incident.paths.end(), endsThere));
+            std::ranges::any_of(incident.paths, endsThere));
 }
 
 /** @return whether a fact is about the server, and not about one of its peers */
@@ -26,7 +26,7 @@ bool
 CentresOn(const Incident& truth, uint32_t server)
 {
     const std::set<neural::Link> links = LinksOf(truth.paths);
-    const auto own = std::count_if(links.begin(), links.end(), [server](const neural::Link& link) {
+    const auto own = std::ranges::count_if(links, [server](const neural::Link& link) {
         return link.first == server || link.second == server;
     });
     return own > 1 || (own == 1 && links.size() == 1);
@@ -44,7 +44,7 @@ HasPlaceOf(const TrueFact& fact, const Incident& incident)
         return incident.paths.count(path) + incident.paths.count(path.Reversed()) > 0;
     };
     return Involves(incident, truth.server) || CentresOn(truth, incident.server) ||
-           std::any_of(truth.paths.begin(), truth.paths.end(), isShared);
+           std::ranges::any_of(truth.paths, isShared);
 }
 
 } // namespace

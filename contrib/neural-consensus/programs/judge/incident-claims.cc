@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "incident-claims.h"
 
+#include "model/codec/format.h"
 #include "shared-paths.h"
 
 #include <algorithm>
-#include <iomanip>
-#include <sstream>
 
 namespace ns3::judge
 {
@@ -31,7 +30,7 @@ CentreOf(const Incident& incident)
         const auto endsThere = [end](const neural::Link& link) {
             return link.first == end || link.second == end;
         };
-        if (std::all_of(links.begin(), links.end(), endsThere))
+        if (std::ranges::all_of(links, endsThere))
         {
             return end;
         }
@@ -47,7 +46,7 @@ LastStop(const ClusterTruth& truth, uint32_t server, Nanos time)
     for (const Condition::Trouble trouble : {Condition::DOWN, Condition::PAUSED})
     {
         const std::vector<TimeSpan>& spans = truth.When({trouble, server}).Spans();
-        const auto next = std::partition_point(spans.begin(), spans.end(), [time](TimeSpan span) {
+        const auto next = std::ranges::partition_point(spans, [time](TimeSpan span) {
             return span.start < time;
         });
         if (next != spans.begin() && (!last || std::prev(next)->end > last->end))
@@ -73,12 +72,12 @@ ContradictionOf(const Incident& incident, const ClusterTruth& truth)
         const auto stop = isMeant ? LastStop(truth, server, incident.known) : std::nullopt;
         if (stop && saysDown && stop->end < incident.known)
         {
-            return std::to_string(server) + " ran again from " + InTenths(stop->end) + " s";
+            return Format("{} ran again from {} s", server, InTenths(stop->end));
         }
         if (stop && incident.detail == Incident::Detail::RESTARTED &&
             stop->Length() > LONGEST_RESTART)
         {
-            return std::to_string(server) + " was down for " + InTenths(stop->Length()) + " s";
+            return Format("{} was down for {} s", server, InTenths(stop->Length()));
         }
     }
     return "";
@@ -178,7 +177,7 @@ IncidentClaims::AddSlowServer(uint32_t server, FailureCause cause)
     {
         m_wrongWords = "the same paths were slow for server " + std::to_string(neighbour);
     }
-    if (m_told.count({Condition::SLOW_PATH, server}) > 0 &&
+    if (m_told.contains({Condition::SLOW_PATH, server}) &&
         m_truth.When({Condition::SLOW_PATH, server}).Overlaps(m_span.Widened(REPORT_LAG)))
     {
         for (uint32_t peer = 1; peer <= m_truth.Servers(); ++peer)
@@ -192,9 +191,7 @@ IncidentClaims::AddSlowServer(uint32_t server, FailureCause cause)
 bool
 IncidentClaims::HaveHeld() const
 {
-    return std::none_of(m_claims.begin(), m_claims.end(), [](const Claim& claim) {
-        return claim.held.IsEmpty();
-    });
+    return std::ranges::none_of(m_claims, [](const Claim& claim) { return claim.held.IsEmpty(); });
 }
 
 std::string
@@ -233,11 +230,11 @@ IncidentClaims::AreTrue() const
 std::set<Condition>
 IncidentClaims::PartsOf(const TrueFact& fact) const
 {
-    const bool tellsAll = m_told.count({Condition::LOSING_VOTES, fact.losesVotesOf}) > 0;
+    const bool tellsAll = m_told.contains({Condition::LOSING_VOTES, fact.losesVotesOf});
     std::set<Condition> parts;
     for (const auto& [condition, times] : fact.parts)
     {
-        if (!tellsAll && m_told.count(condition) == 0)
+        if (!tellsAll && !m_told.contains(condition))
         {
             continue;
         }
@@ -269,9 +266,7 @@ IncidentClaims::TellsOf(const TrueFact& fact) const
 std::string
 InTenths(Nanos time)
 {
-    std::ostringstream text;
-    text << std::fixed << std::setprecision(1) << std::chrono::duration<double>(time).count();
-    return text.str();
+    return Format("{:.1f}", InSeconds(time));
 }
 
 } // namespace ns3::judge

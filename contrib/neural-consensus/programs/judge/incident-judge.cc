@@ -38,7 +38,7 @@ struct Ruling
         const auto isOfFullQueue = [](const TrueFact* fact) { return fact->isOfFullQueue; };
         if (!facts.empty() && judged.outcome != "wrong")
         {
-            judged.isCongested = std::all_of(facts.begin(), facts.end(), isOfFullQueue);
+            judged.isCongested = std::ranges::all_of(facts, isOfFullQueue);
         }
         for (const TrueFact* fact : facts)
         {
@@ -123,7 +123,7 @@ Judge::FactsAround(const Incident& incident) const
 bool
 Judge::IsToldInFull(const TrueFact& fact)
 {
-    return std::all_of(fact.parts.begin(), fact.parts.end(), [&](const auto& part) {
+    return std::ranges::all_of(fact.parts, [&](const auto& part) {
         return m_accounts[&fact].told.count(part.first) > 0 ||
                !m_truth.IsEssential(fact, part.first);
     });
@@ -187,7 +187,7 @@ bool
 Judge::HasInjectedCause(const Incident& incident, const IncidentClaims& claims) const
 {
     const Facts facts = FactsAround(incident);
-    return std::any_of(facts.begin(), facts.end(), [&](const TrueFact* fact) {
+    return std::ranges::any_of(facts, [&](const TrueFact* fact) {
         return m_truth.IsInjected(*fact) && (claims.TellsOf(*fact) || Explains(*fact, incident));
     });
 }
@@ -248,12 +248,11 @@ Judge::Reject(const Incident& incident, const IncidentClaims& claims)
     const auto rank = [&](const TrueFact* fact) {
         const Incident& truth = fact->incident;
         const auto isSentOverIt = [&truth](Path path) {
-            return path.from == truth.server || truth.paths.count(path) > 0;
+            return path.from == truth.server || truth.paths.contains(path);
         };
-        const bool hasPlace =
-            incident.server != 0
-                ? incident.server == truth.server
-                : std::any_of(incident.paths.begin(), incident.paths.end(), isSentOverIt);
+        const bool hasPlace = incident.server != 0
+                                  ? incident.server == truth.server
+                                  : std::ranges::any_of(incident.paths, isSentOverIt);
         return std::tuple(claims.TellsOf(*fact),
                           hasPlace,
                           HasClassOf(incident, truth),
@@ -317,7 +316,7 @@ Judge::Conclude(const std::vector<Ruling>& spells)
     const auto isBetter = [&rank](const Ruling& a, const Ruling& b) {
         return rank(a.judged) < rank(b.judged);
     };
-    const JudgedIncident& best = std::min_element(spells.begin(), spells.end(), isBetter)->judged;
+    const JudgedIncident& best = std::ranges::min_element(spells, isBetter)->judged;
     JudgedIncident row = best;
     row.incident = spells.back().judged.incident;
     row.incident.span.start = spells.front().judged.incident.span.start;
@@ -383,7 +382,7 @@ JudgeIncidents(const std::vector<Incident>& spells, const ClusterTruth& truth)
     std::map<uint32_t, std::size_t> places;   // by its number
     for (const Incident& spell : spells)
     {
-        if (spell.number == 0 || places.count(spell.number) == 0)
+        if (spell.number == 0 || !places.contains(spell.number))
         {
             places[spell.number] = rulings.size();
             rulings.emplace_back();
@@ -398,7 +397,7 @@ JudgeIncidents(const std::vector<Incident>& spells, const ClusterTruth& truth)
     }
     const std::vector<JudgedIncident> missed = judge.Missed();
     rows.insert(rows.end(), missed.begin(), missed.end());
-    std::stable_sort(rows.begin(), rows.end(), [](const auto& a, const auto& b) {
+    std::ranges::stable_sort(rows, [](const auto& a, const auto& b) {
         return a.incident.span.start < b.incident.span.start;
     });
     return judgement;

@@ -12,7 +12,6 @@
 namespace ns3::judge
 {
 
-using faults::Nanos;
 using neural::Path;
 
 /** The outages and pauses that no fault has caused. */

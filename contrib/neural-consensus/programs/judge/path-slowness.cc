@@ -58,7 +58,7 @@ ActsOnPackets(const faults::FaultRecord& fault)
                                        Kind::CLOCK_SKEW,
                                        Kind::PAUSE,
                                        Kind::DEGRADE};
-    return !fault.ofNetwork && ofHost.count(fault.kind) == 0;
+    return !fault.ofNetwork && !ofHost.contains(fault.kind);
 }
 
 } // namespace
@@ -146,9 +146,8 @@ WhenDisturbed(neural::Link link,
     };
     for (const faults::FaultRecord& fault : log.faults)
     {
-        const bool isHit = fault.links.empty()
-                               ? isEnd(fault.node)
-                               : std::any_of(fault.links.begin(), fault.links.end(), isLink);
+        const bool isHit =
+            fault.links.empty() ? isEnd(fault.node) : std::ranges::any_of(fault.links, isLink);
         if (isHit && ActsOnPackets(fault))
         {
             add(fault.span);
@@ -158,8 +157,8 @@ WhenDisturbed(neural::Link link,
     for (const faults::SymptomSpan& symptom : log.symptoms)
     {
         const auto& peers = symptom.peers;
-        if (isEnd(symptom.node) && ofPackets.count(symptom.subtype) > 0 &&
-            (peers.empty() || std::any_of(peers.begin(), peers.end(), isEnd)))
+        if (isEnd(symptom.node) && ofPackets.contains(symptom.subtype) &&
+            (peers.empty() || std::ranges::any_of(peers, isEnd)))
         {
             add(symptom.span, symptom.delay);
         }

@@ -62,7 +62,7 @@ TimeSet::Overlaps(TimeSpan span) const
     return first != m_spans.end() && first->start < span.end;
 }
 
-TimeSet::Nanos
+Nanos
 TimeSet::Length() const
 {
     Nanos sum{};
@@ -154,9 +154,8 @@ TimeSet::Widened(Nanos before, Nanos after) const
 std::vector<TimeSpan>::const_iterator
 TimeSet::FirstEndingAfter(Nanos time) const
 {
-    return std::partition_point(m_spans.begin(), m_spans.end(), [time](TimeSpan span) {
-        return span.end <= time;
-    });
+    return std::ranges::partition_point(m_spans,
+                                        [time](TimeSpan span) { return span.end <= time; });
 }
 
 TimeSet
@@ -176,7 +175,7 @@ TimesWithVotes(const std::vector<TimeSet>& votes,
         int absent{0};
     };
 
-    std::map<TimeSet::Nanos, Count> changes;
+    std::map<Nanos, Count> changes;
     const auto addChanges = [&changes](const std::vector<TimeSet>& sets, int Count::* number) {
         for (const TimeSet& set : sets)
         {
@@ -192,7 +191,7 @@ TimesWithVotes(const std::vector<TimeSet>& votes,
 
     TimeSet enough;
     Count count;
-    TimeSet::Nanos since{};
+    Nanos since{};
     for (const auto& [time, change] : changes)
     {
         if (count.yes > 0 && isEnough(count.yes, votes.size() - count.absent))

@@ -3,8 +3,8 @@
 #define TIME_SET_H
 
 #include "ns3/incident.h"
+#include "ns3/nanoseconds.h"
 
-#include <chrono>
 #include <cstddef>
 #include <functional>
 #include <vector>
@@ -21,8 +21,6 @@ using neural::TimeSpan;
 class TimeSet
 {
   public:
-    using Nanos = std::chrono::nanoseconds;
-
     TimeSet() = default;
     explicit TimeSet(TimeSpan span);
 

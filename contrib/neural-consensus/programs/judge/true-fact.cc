@@ -127,10 +127,9 @@ FaultEpisodes::NamedPaths(const faults::FaultRecord& fault) const
     {
         return paths;
     }
-    auto symptom =
-        std::partition_point(m_log.symptoms.begin(), m_log.symptoms.end(), [&](const auto& each) {
-            return each.span.start < fault.span.start;
-        });
+    auto symptom = std::ranges::partition_point(m_log.symptoms, [&](const auto& each) {
+        return each.span.start < fault.span.start;
+    });
     for (; symptom != m_log.symptoms.end() && symptom->span.start == fault.span.start; ++symptom)
     {
         if (symptom->node == fault.node && symptom->subtype == "omission")
@@ -158,7 +157,7 @@ FaultEpisodes::IncidentOf(const faults::FaultRecord& fault) const
     const auto isWatched = [this](Path path) {
         return m_watched.count(path) + m_watched.count(path.Reversed()) > 0;
     };
-    const bool isAnyWatched = std::any_of(named.begin(), named.end(), isWatched);
+    const bool isAnyWatched = std::ranges::any_of(named, isWatched);
     for (const Path path : named)
     {
         if (isWatched(path) || !isAnyWatched) // a fault that no observer can see is missed
@@ -350,7 +349,7 @@ AreOneCut(const Incident& a, const Incident& b)
     const Nanos margin = std::min<Nanos>(SAME_TIME, a.span.Length()) / 2;
     return a.failureClass == FailureClass::PARTITIONED && b.failureClass == a.failureClass &&
            a.span.Widened(margin).Covers(b.span) && b.span.Widened(margin).Covers(a.span) &&
-           std::any_of(b.paths.begin(), b.paths.end(), meets);
+           std::ranges::any_of(b.paths, meets);
 }
 
 /** @return whether the episode has become part of one of the facts, which began no later */

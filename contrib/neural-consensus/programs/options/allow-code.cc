@@ -24,7 +24,7 @@ NamesCode(const std::string& value)
 {
     std::vector<std::string> words;
     boost::split(words, value, !(boost::is_alnum() || boost::is_any_of("._-/")));
-    return std::any_of(words.begin(), words.end(), neural::HasNameOfCode);
+    return std::ranges::any_of(words, neural::HasNameOfCode);
 }
 
 bool
@@ -32,7 +32,7 @@ IsOverridden(const std::string& name,
              const po::options_description& options,
              const po::variables_map& values)
 {
-    return values.count(name) > 0 && !values[name].defaulted() &&
+    return values.contains(name) && !values[name].defaulted() &&
            !options.find(name, false).semantic()->is_composing();
 }
 
@@ -49,7 +49,7 @@ RequireAllowedCode(const po::variables_map& values,
                    const std::string& name,
                    const std::string& value)
 {
-    if (values.count("allow-code") == 0 || !values["allow-code"].as<bool>())
+    if (!values.contains("allow-code") || !values["allow-code"].as<bool>())
     {
         throw std::runtime_error(FileIn(values) + ": " + name + " = " + value +
                                  " runs code: add --allow-code if you trust the file");

@@ -154,7 +154,7 @@ FitsTuples(const AttributeChecker& checker, const std::string& text)
     for (std::string inner;
          tuple && std::getline(tuples, inner, '{') && std::getline(tuples, inner, '}');)
     {
-        std::replace(inner.begin(), inner.end(), ',', ' ');
+        std::ranges::replace(inner, ',', ' ');
         std::istringstream parts(inner);
         for (const auto& each : tuple->GetCheckers())
         {
@@ -208,8 +208,7 @@ FindType(const std::string& name, TypeId base)
         }
     }
     TypeId type;
-    if (!TypeId::LookupByNameFailSafe(name, &type) ||
-        std::count(names.begin(), names.end(), type.GetName()) == 0)
+    if (!TypeId::LookupByNameFailSafe(name, &type) || !std::ranges::contains(names, type.GetName()))
     {
         const std::string whole = name.starts_with("ns3::") ? name : "ns3::" + name;
         throw std::invalid_argument("'" + name + "' is no kind of " + base.GetName() + ": " +

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "attribute-watch.h"
 
+#include "model/codec/format.h"
+
 #include "ns3/boolean.h"
 #include "ns3/object.h"
 #include "ns3/pointer.h"
@@ -78,11 +80,11 @@ IsCreatedBeforeRun(TypeId type)
                                              "ns3::NetDevice",
                                              "ns3::NeuralFailureDetector",
                                              "ns3::NeuralObserver"};
-    while (bases.count(type.GetName()) == 0 && type.HasParent())
+    while (!bases.contains(type.GetName()) && type.HasParent())
     {
         type = type.GetParent();
     }
-    return bases.count(type.GetName()) > 0;
+    return bases.contains(type.GetName());
 }
 
 /** @return one with empty texts if none matches */
@@ -313,8 +315,8 @@ AttributeWatch::Warn(const std::string& program) const
     {
         if (!usage->isReported && (usage->objects == 0 || usage->overwritten > 0))
         {
-            const std::string some = " on " + std::to_string(usage->overwritten) + " of " +
-                                     std::to_string(usage->objects) + " objects";
+            const std::string some =
+                Format(" on {} of {} objects", usage->overwritten, usage->objects);
             std::cerr << program << ": --" << usage->name << " has no effect"
                       << (usage->overwritten < usage->objects ? some : "") << ": "
                       << usage->Reason() << std::endl;

@@ -1,5 +1,6 @@
 #include "option-values.h"
 
+#include "model/codec/format.h"
 #include "model/codec/text-values.h"
 #include "model/environment/net/data-rate-text.h"
 #include "model/faults/fault-keys.h"
@@ -60,8 +61,7 @@ ReadShareValue(const std::string& option, const std::string& text)
 uint32_t
 ReadCountValue(const std::string& option, const std::string& text, uint32_t least, uint32_t most)
 {
-    const std::string expected =
-        "a whole number from " + std::to_string(least) + " to " + std::to_string(most);
+    const std::string expected = Format("a whole number from {} to {}", least, most);
     const double value = ReadNumberValue(option, text, least, most, expected);
     if (value != std::floor(value))
     {
@@ -126,7 +126,7 @@ ReadFaultWeightsValue(const std::string& option,
     for (std::string part; std::getline(parts, part, ',');)
     {
         const auto colon = std::min(part.find(':'), part.size());
-        const auto kind = std::find(kinds.begin(), kinds.end(), part.substr(0, colon));
+        const auto kind = std::ranges::find(kinds, part.substr(0, colon));
         const auto weight = codec::ParseNumber(
             std::string_view(part).substr(colon).substr(colon < part.size() ? 1 : 0));
         // Kinds that are plans of their own choose servers of their own, beside the random plan.
@@ -143,7 +143,7 @@ ReadFaultWeightsValue(const std::string& option,
         }
         weights[index] = *weight;
     }
-    if (std::all_of(weights.begin(), weights.end(), [](double weight) { return weight == 0; }))
+    if (std::ranges::all_of(weights, [](double weight) { return weight == 0; }))
     {
         RefuseValue(option, text, "a weight above 0 for some kind");
     }

@@ -35,7 +35,7 @@ OwnGlobalValues()
     std::copy_if(GlobalValue::Begin(),
                  GlobalValue::End(),
                  std::back_inserter(own),
-                 [](const GlobalValue* each) { return ofNs3.count(each->GetName()) == 0; });
+                 [](const GlobalValue* each) { return !ofNs3.contains(each->GetName()); });
     return own;
 }
 
@@ -47,7 +47,7 @@ TextOfGlobalValue(const GlobalValue& global)
     global.GetValue(*value);
     if (const auto time = DynamicCast<TimeValue>(value))
     {
-        return faults::FormatTime(faults::Nanos(time->Get().GetNanoSeconds()));
+        return faults::FormatTime(Nanos(time->Get().GetNanoSeconds()));
     }
     if (const auto number = DynamicCast<DoubleValue>(value))
     {

@@ -33,7 +33,7 @@ namespace
 std::string
 InOneLine(std::string message)
 {
-    std::replace(message.begin(), message.end(), '\n', ' ');
+    std::ranges::replace(message, '\n', ' ');
     return message;
 }
 
@@ -65,7 +65,7 @@ std::string
 PresetFile(const std::string& name)
 {
     const std::set<std::string> known = neural::ShippedNames("configs/presets", ".ini");
-    if (known.count(name) == 0)
+    if (!known.contains(name))
     {
         throw std::runtime_error("option --preset: unknown '" + name + "': expected one of " +
                                  codec::Join(known));
@@ -177,11 +177,11 @@ ParseAndStore(int argc,
 {
     namespace style = po::command_line_style;
     std::vector<std::string> arguments(argv + std::min(argc, 1), argv + argc);
-    if (std::find(arguments.begin(), arguments.end(), "--PrintHelp") != arguments.end())
+    if (std::ranges::contains(arguments, "--PrintHelp"))
     {
         throw HelpAsked{HelpInFormOfNs3(std::filesystem::path(argv[0]).filename(), options)};
     }
-    if (std::find(arguments.begin(), arguments.end(), "--version") != arguments.end())
+    if (std::ranges::contains(arguments, "--version"))
     {
         throw VersionAsked();
     }
@@ -235,7 +235,7 @@ ParseAndStore(int argc,
                                                     unknown != nullptr);
         // One's own detectors come in place of those of the preset.
         const auto isGiven = [&](const po::option& option) {
-            return values.count(option.string_key) > 0 && !values[option.string_key].defaulted();
+            return values.contains(option.string_key) && !values[option.string_key].defaulted();
         };
         std::erase_if(preset.options, isGiven);
         take(preset);

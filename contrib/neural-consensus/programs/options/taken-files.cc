@@ -35,7 +35,7 @@ TakenFiles::Read(const std::vector<std::string>& paths, const std::set<std::stri
         constexpr auto READABLE = fs::directory_options::skip_permission_denied;
         for (const auto& entry : fs::recursive_directory_iterator(path, READABLE, ignored))
         {
-            if (extensions.count(entry.path().extension().string()) > 0)
+            if (extensions.contains(entry.path().extension().string()))
             {
                 m_files.insert(Resolved(entry.path()));
             }

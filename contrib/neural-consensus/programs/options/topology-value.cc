@@ -36,7 +36,7 @@ ReadTopologyValue(const std::string& text, uint32_t servers, TopologyOptions& to
     }
     std::vector<std::string> known = RegisteredTopologyNames();
     known.insert(known.end(), TopologyNames().begin(), TopologyNames().end());
-    if (std::find(known.begin(), known.end(), text) == known.end())
+    if (!std::ranges::contains(known, text))
     {
         RefuseValue("topology", text, "one of " + codec::Join(known) + ", or a file");
     }

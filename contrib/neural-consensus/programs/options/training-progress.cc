@@ -1,9 +1,10 @@
 #include "training-progress.h"
 
+#include "model/codec/format.h"
+
 #include <cmath>
 #include <iomanip>
 #include <iostream>
-#include <sstream>
 
 namespace ns3
 {
@@ -16,9 +17,7 @@ std::string
 Span(std::chrono::duration<double> time)
 {
     const auto whole = static_cast<long>(std::lround(time.count()));
-    std::ostringstream text;
-    text << whole / 60 << ':' << std::setw(2) << std::setfill('0') << whole % 60;
-    return text.str();
+    return Format("{}:{:02}", whole / 60, whole % 60);
 }
 
 } // namespace

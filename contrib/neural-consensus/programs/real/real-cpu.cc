@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "real-cpu.h"
 
+#include "model/codec/format.h"
 #include "private-namespaces.h"
 
 #include "ns3/simulator.h"
@@ -56,8 +57,7 @@ RealCpu::Boot(uint32_t node, const RealHost& host)
     m_group = host.Start({"cat"}, {theirs.Get(), theirs.Get()}); // sends back whatever it gets
     if (!m_quota && CpuQuota::IsGranted())
     {
-        m_quota = std::make_unique<CpuQuota>("neural-consensus-" + NameOfRun() + "-" +
-                                             std::to_string(node));
+        m_quota = std::make_unique<CpuQuota>(Format("neural-consensus-{}-{}", NameOfRun(), node));
     }
     if (m_quota)
     {

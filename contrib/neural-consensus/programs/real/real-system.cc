@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "real-system.h"
 
+#include "model/codec/format.h"
 #include "model/codec/used-files.h"
 #include "model/detector/neural/shipped-file.h"
 #include "private-namespaces.h"
@@ -71,7 +72,7 @@ RealSystem::RealSystem(const std::string& name, uint32_t servers)
     const std::vector<std::string> names = Names();
     const std::size_t colon = std::min(name.find(':'), name.size()); // before settings
     const std::string file = name.substr(0, colon);
-    if (std::find(names.begin(), names.end(), file) != names.end())
+    if (std::ranges::contains(names, file))
     {
         m_adapter = neural::ShippedFile("systems/" + file + ".py") + name.substr(colon);
     }
@@ -91,7 +92,7 @@ RealSystem::RealSystem(const std::string& name, uint32_t servers)
 std::string
 RealSystem::DiskOf(uint32_t server)
 {
-    return std::string(PRIVATE_FOLDER) + "/s" + std::to_string(server);
+    return Format("{}/s{}", PRIVATE_FOLDER, server);
 }
 
 std::vector<std::string>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "deadlines-file.h"
 
+#include "model/codec/format.h"
 #include "model/codec/table-cells.h"
 #include "model/codec/table-columns.h"
 #include "model/codec/text-table.h"
@@ -17,8 +18,6 @@
 
 namespace ns3
 {
-
-using detection::Nanos;
 
 namespace
 {
@@ -108,10 +107,8 @@ class DeadlinesFile::Detector : public detection::FailureDetector
                 return *wait;
             }
         }
-        const std::string pair = m_pair.observer == 0
-                                     ? ""
-                                     : " from " + std::to_string(m_pair.target) + " to " +
-                                           std::to_string(m_pair.observer);
+        const std::string pair =
+            m_pair.observer == 0 ? "" : Format(" from {} to {}", m_pair.target, m_pair.observer);
         throw std::runtime_error(m_file.m_path + ": no " + m_file.m_columns[m_column] +
                                  " after heartbeat " + std::to_string(sequence) + pair +
                                  ": expected one for each row that --inputs writes, in the order "
@@ -142,7 +139,7 @@ DeadlinesFile::DeadlinesFile(const std::string& path, bool hasPairs)
     };
     const auto isHeader = [&](const codec::TextTable::Row& header) {
         return columnsOf(header).WhatIsWrong().empty() && !m_columns.empty() &&
-               std::all_of(m_columns.begin(), m_columns.end(), IsInSeconds);
+               std::ranges::all_of(m_columns, IsInSeconds);
     };
     LineReader lines(path, "a table of deadlines");
     codec::TextTable table(lines.Lines());
@@ -167,7 +164,7 @@ DeadlinesFile::DeadlinesFile(const std::string& path, bool hasPairs)
     {
         if (row.size() != width)
         {
-            lines.Refuse("a row of " + std::to_string(row.size()) + " cells",
+            lines.Refuse(Format("a row of {} cells", row.size()),
                          std::to_string(width) + " as in the header");
         }
         Rows& rows = m_rows[{whole(1), whole(2)}];
@@ -214,7 +211,7 @@ DeadlinesFile::Complete(std::vector<detection::DetectorSpec>& detectors) const
         const std::string column = keys.Text("column", "");
         keys.PositiveNumber("factor", 1);
         keys.Finish();
-        if (std::count(m_columns.begin(), m_columns.end(), column) == 0)
+        if (!std::ranges::contains(m_columns, column))
         {
             throw std::invalid_argument("option --detector: deadlines has column='" + column +
                                         "', expected one of " + codec::Join(m_columns));
@@ -231,7 +228,7 @@ std::unique_ptr<detection::FailureDetector>
 DeadlinesFile::Make(const detection::DetectorSpec& spec, const HeartbeatSurvey::Pair& pair)
 {
     detection::DetectorParameterReader keys(spec.name, spec.parameters);
-    const auto column = std::find(m_columns.begin(), m_columns.end(), keys.Text("column", ""));
+    const auto column = std::ranges::find(m_columns, keys.Text("column", ""));
     return std::make_unique<Detector>(*this,
                                       pair,
                                       column - m_columns.begin(),

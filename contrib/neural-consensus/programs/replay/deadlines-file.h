@@ -59,7 +59,7 @@ class DeadlinesFile
     struct Rows
     {
         std::vector<uint64_t> sequences;
-        std::vector<std::optional<detection::Nanos>> waits; //!< by row, then by column
+        std::vector<std::optional<Nanos>> waits; //!< by row, then by column
     };
 
     std::string m_path;

@@ -2,11 +2,10 @@
 #include "equal-rates.h"
 
 #include "deadlines-file.h"
+#include "model/codec/format.h"
 
 #include <algorithm>
-#include <chrono>
 #include <cmath>
-#include <cstdio>
 #include <map>
 #include <set>
 #include <utility>
@@ -94,14 +93,14 @@ Keeps(const detection::QosStatistics& qos, double rate)
 class Search
 {
   public:
-    Search(DetectorSpec spec, detection::Nanos period)
+    Search(DetectorSpec spec, Nanos period)
         : m_spec(std::move(spec)),
           m_knob(KnobOf(m_spec.name)),
-          m_period(std::chrono::duration<double>(period).count())
+          m_period(InSeconds(period))
     {
         // The neural detector has one more way to set its knob.
         const auto& given = m_spec.parameters;
-        if (m_knob != nullptr && given.count(m_knob->key) + given.count("mistakes") > 0)
+        if (m_knob != nullptr && (given.contains(m_knob->key) || given.contains("false-positives")))
         {
             m_knob = nullptr;
         }
@@ -128,7 +127,7 @@ class Search
         }
         for (const double rate : rates)
         {
-            const auto first = std::find_if(m_tried.begin(), m_tried.end(), [&](const auto& tried) {
+            const auto first = std::ranges::find_if(m_tried, [&](const auto& tried) {
                 return Keeps(tried.second, rate);
             });
             if (first != m_tried.begin() && first != m_tried.end())
@@ -146,9 +145,8 @@ class Search
         {
             value += m_knob->unit == Knob::PERIODS_AFTER_ONE ? 1 : 0;
             value *= m_knob->unit == Knob::NONE ? 1 : m_period;
-            char text[32];
-            std::snprintf(text, sizeof(text), value < 1e4 ? "%.4g" : "%.0f", value);
-            spec.parameters[m_knob->key] = text;
+            spec.parameters[m_knob->key] =
+                value < 1e4 ? Format("{:.4g}", value) : Format("{:.0f}", value);
         }
         return spec;
     }
@@ -208,7 +206,7 @@ TryNext(std::vector<Search>& searches, const std::vector<double>& rates, const T
 std::vector<AtRate>
 CompareAtEqualRates(const std::vector<DetectorSpec>& detectors,
                     const std::vector<double>& rates,
-                    detection::Nanos period,
+                    Nanos period,
                     const TrySettings& replay)
 {
     std::vector<Search> searches;
@@ -227,7 +225,7 @@ CompareAtEqualRates(const std::vector<DetectorSpec>& detectors,
         for (std::size_t i = 0; i < detectors.size(); ++i)
         {
             const DetectorSpec detector = WithoutKnob(detectors[i]);
-            const auto known = std::find_if(all.begin(), all.end(), [&](const AtRate& each) {
+            const auto known = std::ranges::find_if(all, [&](const AtRate& each) {
                 return each.rate == rate && AreSame(each.detector, detector);
             });
             searches[i].Improve(known != all.end() ? *known

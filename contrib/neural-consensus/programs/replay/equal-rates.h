@@ -49,7 +49,7 @@ using TrySettings = std::function<std::vector<detection::QosStatistics>(
  */
 std::vector<AtRate> CompareAtEqualRates(const std::vector<detection::DetectorSpec>& detectors,
                                         const std::vector<double>& rates,
-                                        detection::Nanos period,
+                                        Nanos period,
                                         const TrySettings& replay);
 
 } // namespace ns3

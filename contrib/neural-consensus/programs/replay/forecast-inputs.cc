@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "forecast-inputs.h"
 
+#include "model/codec/format.h"
 #include "model/codec/text-values.h"
 #include "programs/files/row-writer.h"
 
@@ -11,8 +12,6 @@
 
 namespace ns3
 {
-
-using detection::Nanos;
 
 namespace
 {
@@ -87,9 +86,7 @@ class ForecastInputsFile::Listener : public detection::FailureDetector
           m_record(file.m_observers[pair.observer]),
           m_row(file.m_openRows.emplace_back()),
           m_period(pair.period),
-          m_pair(file.m_hasPairs
-                     ? std::to_string(pair.observer) + ',' + std::to_string(pair.target) + ','
-                     : "")
+          m_pair(file.m_hasPairs ? Format("{},{},", pair.observer, pair.target) : "")
     {
     }
 

@@ -88,7 +88,7 @@ GossipCrashes::Judge(uint32_t observer, uint32_t target, Nanos crash)
     {
         votes.clear();
     }
-    std::fill(m_judges.begin(), m_judges.end(), false);
+    std::ranges::fill(m_judges, false);
     for (auto watch = m_beats.lower_bound({target, 0});
          watch != m_beats.end() && watch->first.first == target;
          ++watch)
@@ -101,7 +101,7 @@ GossipCrashes::Judge(uint32_t observer, uint32_t target, Nanos crash)
     for (std::size_t detector = 0; detector < m_quorums.size(); ++detector)
     {
         std::vector<Nanos>& votes = m_votes[detector];
-        std::sort(votes.begin(), votes.end());
+        std::ranges::sort(votes);
         std::optional<Nanos> time;
         if (votes.size() >= m_quorums[detector])
         {

@@ -120,7 +120,7 @@ GossipReplay::Peer::NoteDeadline(std::size_t detector)
 void
 GossipReplay::Peer::FindEarliest()
 {
-    earliest = std::min_element(deadlines.begin(), deadlines.end()) - deadlines.begin();
+    earliest = std::ranges::min_element(deadlines) - deadlines.begin();
 }
 
 /** Takes what an observer thinks by itself from now on. */
@@ -188,7 +188,7 @@ GossipReplay::Launch(Flight flight)
     }
     flight.told = m_observers.at(flight.arrival.peer).gossip->GetOwn();
     m_flights.push_back(std::move(flight));
-    std::push_heap(m_flights.begin(), m_flights.end());
+    std::ranges::push_heap(m_flights, std::less());
 }
 
 void
@@ -275,10 +275,9 @@ GossipReplay::AdvanceTo(Nanos until)
 {
     while (true)
     {
-        const auto first =
-            std::min_element(m_observers.begin(), m_observers.end(), [](auto& a, auto& b) {
-                return a.second.wake < b.second.wake;
-            });
+        const auto first = std::ranges::min_element(m_observers, [](auto& a, auto& b) {
+            return a.second.wake < b.second.wake;
+        });
         const Nanos wake = first == m_observers.end() ? Nanos::max() : first->second.wake;
         const Nanos landing = m_flights.empty() ? Nanos::max() : m_flights.front().arrival.arrived;
         if (std::min(wake, landing) > until)
@@ -300,7 +299,7 @@ GossipReplay::AdvanceTo(Nanos until)
 void
 GossipReplay::Land()
 {
-    std::pop_heap(m_flights.begin(), m_flights.end());
+    std::ranges::pop_heap(m_flights, std::less());
     Flight flight = std::move(m_flights.back());
     m_flights.pop_back();
     Observer& observer = m_observers.at(flight.observer);

@@ -1,5 +1,6 @@
 #include "heartbeat-survey.h"
 
+#include "model/codec/format.h"
 #include "model/codec/table-cells.h"
 #include "model/codec/text-values.h"
 #include "programs/files/row-writer.h"
@@ -15,7 +16,6 @@ namespace ns3
 {
 
 using codec::Recording;
-using detection::Nanos;
 
 namespace
 {
@@ -34,9 +34,8 @@ class ServerNumbers
             Number("target", pair.target);
         }
         // Where only one of the two columns is there, the other one stands for a further server.
-        const uint32_t highest =
-            m_numbers.empty() ? 0 : *std::max_element(m_numbers.begin(), m_numbers.end());
-        std::replace(m_numbers.begin(), m_numbers.end(), 0U, highest > 0 ? highest + 1 : 0U);
+        const uint32_t highest = m_numbers.empty() ? 0 : *std::ranges::max_element(m_numbers);
+        std::ranges::replace(m_numbers, 0U, highest > 0 ? highest + 1 : 0U);
     }
 
     uint32_t Of(std::size_t host) const
@@ -62,7 +61,7 @@ class ServerNumbers
         if (!cell.empty() && !codec::ParseAs<double>(cell) && !m_hasNumbers)
         {
             m_numbers[index] = static_cast<uint32_t>(m_names.size() + 1);
-            m_names.push_back(std::to_string(m_numbers[index]) + " is " + cell);
+            m_names.push_back(Format("{} is {}", m_numbers[index], cell));
             return;
         }
         uint64_t server = 0;

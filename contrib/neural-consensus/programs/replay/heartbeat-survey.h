@@ -21,16 +21,16 @@ struct HeartbeatSurvey
     /** One observer and one target. */
     struct Pair
     {
-        uint32_t observer{0};      //!< 0 where the file names no servers
-        uint32_t target{0};        //!< likewise
-        detection::Nanos period{}; //!< median time between two sendings of one life, above 0
+        uint32_t observer{0}; //!< 0 where the file names no servers
+        uint32_t target{0};   //!< likewise
+        Nanos period{};       //!< median time between two sendings of one life, above 0
     };
 
     std::shared_ptr<const codec::Recording> recording;
-    std::vector<Pair> pairs;     //!< in the order of the recording's
-    bool hasPairs{false};        //!< whether the file names servers
-    uint64_t heartbeats{0};      //!< with the lost ones
-    detection::Nanos disorder{}; //!< how far a sending lies before the latest one above it
+    std::vector<Pair> pairs; //!< in the order of the recording's
+    bool hasPairs{false};    //!< whether the file names servers
+    uint64_t heartbeats{0};  //!< with the lost ones
+    Nanos disorder{};        //!< how far a sending lies before the latest one above it
 };
 
 /**

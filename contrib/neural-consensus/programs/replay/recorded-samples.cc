@@ -56,9 +56,8 @@ ReadPaths(const std::string& path)
     });
     for (forecast::Observed& each : paths)
     {
-        std::stable_sort(each.heartbeats.begin(), each.heartbeats.end(), [](auto& a, auto& b) {
-            return a.arrived < b.arrived;
-        });
+        std::ranges::stable_sort(each.heartbeats,
+                                 [](auto& a, auto& b) { return a.arrived < b.arrived; });
     }
     return paths;
 }

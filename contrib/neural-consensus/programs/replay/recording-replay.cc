@@ -8,8 +8,6 @@
 namespace ns3
 {
 
-using detection::Nanos;
-
 RecordingReplay::RecordingReplay(const HeartbeatSurvey& survey, ReplaySetup setup)
     : m_recording(survey.recording),
       m_setup(std::move(setup)),
@@ -20,7 +18,7 @@ RecordingReplay::RecordingReplay(const HeartbeatSurvey& survey, ReplaySetup setu
     {
         order[i] = i;
     }
-    std::sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) {
+    std::ranges::sort(order, [&](std::size_t a, std::size_t b) {
         const auto& x = survey.pairs[a];
         const auto& y = survey.pairs[b];
         return std::tie(x.observer, x.target) < std::tie(y.observer, y.target);
@@ -111,7 +109,7 @@ RecordingReplay::AddGossip(const HeartbeatSurvey& survey)
         settings.pairs.push_back({pair.observer, pair.target, pair.period});
         periods.push_back(pair.period);
     }
-    std::sort(periods.begin(), periods.end());
+    std::ranges::sort(periods);
     const Nanos period =
         periods.empty() ? detection::DEFAULT_HEARTBEAT_PERIOD : periods[periods.size() / 2];
     settings.voteLife = detection::SuspicionGossip::VOTE_LIFE_PERIODS * period;
@@ -210,10 +208,8 @@ RecordingReplay::ForEachHeartbeat(const codec::Recording::Visitor& visit,
     }
     std::vector<codec::Recording::Heartbeat> all;
     m_recording->ForEach([&all](const auto& beat) { all.push_back(beat); }, progress);
-    std::stable_sort(all.begin(), all.end(), [](const auto& a, const auto& b) {
-        return a.sent < b.sent;
-    });
-    std::for_each(all.begin(), all.end(), visit);
+    std::ranges::stable_sort(all, [](const auto& a, const auto& b) { return a.sent < b.sent; });
+    std::ranges::for_each(all, visit);
 }
 
 void
@@ -236,7 +232,7 @@ RecordingReplay::Run(const ReadingProgress& progress)
         {
             m_waiting.push_back(
                 {*beat.arrived, row++, place, heartbeat, beat.sequence, beat.sent, HeapOf(beat)});
-            std::push_heap(m_waiting.begin(), m_waiting.end(), IsLater);
+            std::ranges::push_heap(m_waiting, IsLater);
         }
     };
     ForEachHeartbeat(send, progress);
@@ -257,7 +253,7 @@ RecordingReplay::Release(Nanos until)
 {
     while (!m_waiting.empty() && m_waiting.front().arrived <= until)
     {
-        std::pop_heap(m_waiting.begin(), m_waiting.end(), IsLater);
+        std::ranges::pop_heap(m_waiting, IsLater);
         Handle(m_waiting.back());
         m_waiting.pop_back();
     }

@@ -22,8 +22,8 @@ struct ReplaySetup
     std::vector<detection::DetectorSpec> detectors;                   //!< each with one value a key
     detection::CrashPhase crashPhase{detection::CrashPhase::UNIFORM}; //!< of T_D
     uint64_t warmUp{0};                                               //!< heartbeats of each pair
-    uint64_t crashEvery{1};           //!< heartbeats from one assumed crash to the next
-    std::vector<detection::Nanos> at; //!< when to look at levels, in order
+    uint64_t crashEvery{1}; //!< heartbeats from one assumed crash to the next
+    std::vector<Nanos> at;  //!< when to look at levels, in order
     //! Makes one more detector for each pair, which only listens; may be empty
     std::function<std::unique_ptr<detection::FailureDetector>(const HeartbeatSurvey::Pair&)>
         listener;
@@ -62,14 +62,11 @@ class RecordingReplay
      * @param pair about whom
      * @param detector index in the setup
      */
-    using SuspicionListener = std::function<void(const Pair& pair,
-                                                 std::size_t detector,
-                                                 detection::Nanos time,
-                                                 bool suspected,
-                                                 double level)>;
+    using SuspicionListener = std::function<
+        void(const Pair& pair, std::size_t detector, Nanos time, bool suspected, double level)>;
 
     /** All that arrived up to `time` was handled, and detectors were asked then. */
-    using LookListener = std::function<void(detection::Nanos time)>;
+    using LookListener = std::function<void(Nanos time)>;
 
     /**
      * @param survey of the recording
@@ -99,7 +96,7 @@ class RecordingReplay
 
     /** @return what a detector of the setup thinks at a time of ReplaySetup::at, while it is told
      */
-    Opinion Look(const Pair& pair, std::size_t detector, detection::Nanos time) const;
+    Opinion Look(const Pair& pair, std::size_t detector, Nanos time) const;
 
   private:
     /** Where a detector of the setup is replayed. */
@@ -112,12 +109,12 @@ class RecordingReplay
     /** A heartbeat that arrives. */
     struct Arrival
     {
-        detection::Nanos arrived{};
+        Nanos arrived{};
         uint64_t row{0};       //!< in the file, which orders those at one time
         std::size_t pair{0};   //!< index in m_pairs
         uint64_t heartbeat{0}; //!< as PairReplay knows it
         uint64_t sequence{0};
-        detection::Nanos sent{};
+        Nanos sent{};
         std::optional<detection::HeapReading> heap;
     };
 
@@ -130,18 +127,18 @@ class RecordingReplay
     const Pair& PairOf(uint32_t observer, uint32_t target) const;
     void Tell(const Pair& pair,
               std::size_t detector,
-              detection::Nanos time,
+              Nanos time,
               bool suspected,
               double level) const;
     void ForEachHeartbeat(const codec::Recording::Visitor& visit,
                           const ReadingProgress& progress) const;
-    void Release(detection::Nanos until);
+    void Release(Nanos until);
     void Handle(const Arrival& arrival);
-    void LookBefore(detection::Nanos time);
+    void LookBefore(Nanos time);
 
     std::shared_ptr<const codec::Recording> m_recording;
     ReplaySetup m_setup;
-    detection::Nanos m_disorder;       //!< of the heartbeats as they are taken
+    Nanos m_disorder;                  //!< of the heartbeats as they are taken
     bool m_sorts{false};               //!< whether they are sorted first
     std::vector<Pair> m_pairs;         //!< by observer and target
     std::vector<std::size_t> m_places; //!< in m_pairs, by the order in which they appear

@@ -1,6 +1,7 @@
 #include "replay-options.h"
 
 #include "deadlines-file.h"
+#include "model/codec/format.h"
 #include "model/codec/table-cells.h"
 #include "model/codec/table-columns.h"
 #include "model/codec/text-table.h"
@@ -166,18 +167,18 @@ Expand(const detection::DetectorSpec& swept, std::vector<detection::DetectorSpec
     all.insert(all.end(), combinations.begin(), combinations.end());
     if (all.size() > MOST_DETECTORS)
     {
-        throw std::invalid_argument("option --detector: more than " +
-                                    std::to_string(MOST_DETECTORS) +
-                                    " combinations of values: expected fewer");
+        throw std::invalid_argument(
+            Format("option --detector: more than {} combinations of values: expected fewer",
+                   MOST_DETECTORS));
     }
 }
 
-std::vector<detection::Nanos>
+std::vector<Nanos>
 ReadTimes(const std::string& path)
 {
     LineReader lines(path, "a file with one time in seconds a line");
     codec::TextTable marks(lines.Lines()); // knows decimal commas
-    std::vector<detection::Nanos> times;
+    std::vector<Nanos> times;
     std::string unit;
     bool hasHeader = false;
     for (std::string_view line; lines.Next(line);)
@@ -216,7 +217,7 @@ ReadTimes(const std::string& path)
         }
         times.push_back(*time);
     }
-    std::sort(times.begin(), times.end());
+    std::ranges::sort(times);
     return times;
 }
 

@@ -35,12 +35,11 @@ class OpinionsFile
         m_file.Stream() << "time_s,observer,target,detector,parameters,level,suspected\n";
         for (const auto& spec : detectors)
         {
-            m_names.push_back(',' + spec.name + ',' + FormatFileText(ToText(spec.parameters)) +
-                              ',');
+            m_names.push_back(',' + spec.name + ',' + FormatFileText(KeysText(spec)) + ',');
         }
     }
 
-    void Add(detection::Nanos time,
+    void Add(Nanos time,
              const RecordingReplay::Pair& pair,
              std::size_t detector,
              const RecordingReplay::Opinion& opinion)
@@ -131,7 +130,7 @@ ReplayIntoFiles(const ReplayOptions& options, const HeartbeatSurvey& survey, Rep
     if (!options.levels.empty())
     {
         levelsFile = std::make_unique<OpinionsFile>(options.levels, detectors);
-        replay.OnLook([&](detection::Nanos time) {
+        replay.OnLook([&](Nanos time) {
             for (const auto& pair : replay.Pairs())
             {
                 for (std::size_t i = 0; i < detectors.size(); ++i)
@@ -171,8 +170,7 @@ ReplayIntoFiles(const ReplayOptions& options, const HeartbeatSurvey& survey, Rep
 std::vector<AtRate>
 Compare(const ReplayOptions& options, const HeartbeatSurvey& survey, const ReplaySetup& setup)
 {
-    detection::Nanos period =
-        survey.pairs.empty() ? detection::DEFAULT_HEARTBEAT_PERIOD : detection::Nanos::max();
+    Nanos period = survey.pairs.empty() ? detection::DEFAULT_HEARTBEAT_PERIOD : Nanos::max();
     for (const HeartbeatSurvey::Pair& pair : survey.pairs)
     {
         period = std::min(period, pair.period);

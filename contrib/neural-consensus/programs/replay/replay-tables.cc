@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "replay-tables.h"
 
+#include "model/codec/format.h"
 #include "model/detector/classical/detector-parameter-reader.h"
 #include "model/detector/neural/decider.h"
 #include "model/detector/neural/forecast-factory.h"
@@ -8,7 +9,6 @@
 #include "programs/files/qos-file.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <optional>
 #include <set>
 
@@ -30,17 +30,13 @@ constexpr std::size_t NAME_COLUMNS = 2;
 std::string
 Short(std::optional<double> number)
 {
-    char text[32];
-    std::snprintf(text, sizeof(text), "%.4g", number.value_or(0));
-    return number ? text : "-";
+    return number ? Format("{:.4g}", *number) : "-";
 }
 
 std::string
 Fixed(std::optional<double> number, int decimals)
 {
-    char text[64];
-    std::snprintf(text, sizeof(text), "%.*f", decimals, number.value_or(0));
-    return number ? text : "-";
+    return number ? Format("{:.{}f}", *number, decimals) : "-";
 }
 
 std::vector<std::string>
@@ -48,7 +44,7 @@ TableRow(const detection::DetectorSpec& spec, const QosStatistics& qos)
 {
     const auto bound = qos.MistakesPerHourBound();
     return {spec.name,
-            ToText(spec.parameters),
+            KeysText(spec),
             Short(qos.Hours()),
             std::to_string(qos.mistakes.Count()),
             bound ? "<" + Short(bound) : Short(qos.MistakesPerHour()),
@@ -129,19 +125,18 @@ PrintEqualRates(const HeartbeatSurvey& survey, const std::vector<AtRate>& found,
     {
         if (!best)
         {
-            rows.push_back(
-                {detector.name,
-                 ToText(detector.parameters) + " (all that were tried are wrong more often)",
-                 Short(rate),
-                 "-",
-                 "-",
-                 "-",
-                 "-"});
+            rows.push_back({detector.name,
+                            KeysText(detector) + " (all that were tried are wrong more often)",
+                            Short(rate),
+                            "-",
+                            "-",
+                            "-",
+                            "-"});
             continue;
         }
         const QosStatistics& qos = best->qos;
         rows.push_back({detector.name,
-                        ToText(best->spec.parameters),
+                        KeysText(best->spec),
                         Short(rate),
                         Short(qos.MistakesPerHour()),
                         std::to_string(qos.mistakes.Count()),

@@ -62,7 +62,7 @@ FileNames::AddPath(std::string_view path)
 {
     const std::size_t slash = path.rfind('/');
     const bool isRate = boost::iends_with(path, "b/s") || boost::iends_with(path, "bit/s");
-    if (slash == std::string_view::npos || isRate || m_names.count(std::string(path)) > 0)
+    if (slash == std::string_view::npos || isRate || m_names.contains(std::string(path)))
     {
         return;
     }

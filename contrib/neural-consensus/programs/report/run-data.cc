@@ -12,6 +12,8 @@
 #include "run-verdicts.h"
 #include "stored-brief.h"
 
+#include "ns3/nanoseconds.h"
+
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -233,10 +235,9 @@ ReadIncidents(const std::string& path)
 Json
 WithMisses(Json spells, const Json& incidents)
 {
-    std::copy_if(incidents.begin(),
-                 incidents.end(),
-                 std::back_inserter(spells),
-                 [](const Json& incident) { return incident["outcome"] == "missed"; });
+    std::ranges::copy_if(incidents, std::back_inserter(spells), [](const Json& incident) {
+        return incident["outcome"] == "missed";
+    });
     return spells;
 }
 
@@ -304,7 +305,7 @@ Json
 ReadOperations(const std::string& path, Calls& calls)
 {
     const auto microsOf = [](std::chrono::nanoseconds time) {
-        return std::llround(std::chrono::duration<double>(time).count() * 1e6); // as MicrosOf()
+        return std::llround(InSeconds(time) * 1e6); // as MicrosOf()
     };
     Steps times;
     Words keys;

@@ -2,13 +2,13 @@
 #include "run-explanations.h"
 
 #include "measured-series.h"
+#include "model/codec/format.h"
 #include "model/codec/text-values.h"
 
 #include "ns3/incident.h"
 
 #include <algorithm>
 #include <cmath>
-#include <format>
 #include <ranges>
 
 namespace ns3
@@ -70,7 +70,7 @@ ReadSpanOf(const Json& incident)
 double
 Rounded(double value)
 {
-    return codec::ParseAs<double>(std::format("{:.5g}", value)).value();
+    return codec::ParseAs<double>(Format("{:.5g}", value)).value();
 }
 
 Json
@@ -162,7 +162,7 @@ class Charts
     bool IsOnLinks(WatchedPair pair) const
     {
         const auto [low, high] = std::minmax(pair.first, pair.second);
-        return NamesPlace(m_target, std::format("{}-{}", low, high));
+        return NamesPlace(m_target, Format("{}-{}", low, high));
     }
 
     Series SeriesOf(std::size_t place,

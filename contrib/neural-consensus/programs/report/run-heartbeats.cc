@@ -2,6 +2,7 @@
 #include "run-heartbeats.h"
 
 #include "json-lists.h"
+#include "model/codec/format.h"
 
 #include <algorithm>
 #include <cmath>
@@ -144,7 +145,7 @@ class BeatsAroundAlarms
 std::string
 NameOf(const WatchedPair& pair)
 {
-    return std::to_string(pair.first) + ">" + std::to_string(pair.second);
+    return Format("{}>{}", pair.first, pair.second);
 }
 
 int64_t

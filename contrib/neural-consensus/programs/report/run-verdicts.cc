@@ -100,7 +100,7 @@ ReadVerdicts(const std::string& path, const PassListener& progress)
     std::vector<std::string> columns{"time_s", "observer", "target", "detector", "anomaly"};
     for (std::string name : neural::FailureClassNames())
     {
-        std::replace(name.begin(), name.end(), '-', '_');
+        std::ranges::replace(name, '-', '_');
         columns.push_back("p_" + name);
     }
     codec::CsvTable table(path, columns);

@@ -45,7 +45,7 @@ DetectorsOf(const Json& run, const Json& incidents)
 {
     std::vector<std::string> names;
     const auto add = [&names](const std::string& name) {
-        if (std::find(names.begin(), names.end(), name) == names.end())
+        if (!std::ranges::contains(names, name))
         {
             names.push_back(name);
         }

@@ -116,7 +116,7 @@ ReadStudyData(const std::string& folder, const std::string& page)
     {
         files.assign(fs::recursive_directory_iterator(folder), fs::recursive_directory_iterator());
     }
-    std::sort(files.begin(), files.end());
+    std::ranges::sort(files);
     Json study{{"name", fs::exists(folder) ? fs::canonical(folder).filename().string() : folder},
                {"pictures", Json::array()},
                {"tables", Json::array()},

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "consensus-results-helper.h"
 
+#include "model/codec/format.h"
 #include "model/codec/text-values.h"
 #include "model/environment/host/warm-up-end.h"
 #include "programs/files/run-files.h"
@@ -47,9 +48,9 @@ ProvideServers(const NodeContainer& hosts)
         const auto server = ConsensusServer::Of(*node);
         if (!server)
         {
-            throw std::invalid_argument(
-                "node " + std::to_string((*node)->GetId()) +
-                " has no server: expected one on all of the topology's servers or on none");
+            throw std::invalid_argument(Format(
+                "node {} has no server: expected one on all of the topology's servers or on none",
+                (*node)->GetId()));
         }
         servers.Add(server);
     }
@@ -179,7 +180,7 @@ ConsensusResultsHelper&
 ConsensusResultsHelper::Enable(const std::string& option)
 {
     std::vector<std::string> known{"brief", "verbose", "quiet"};
-    if (std::count(known.begin(), known.end(), option) > 0)
+    if (std::ranges::contains(known, option))
     {
         m_printing.insert(option);
         return *this;
@@ -208,9 +209,9 @@ ConsensusResultsHelper::Install(const ConsensusTopology& topology) const
     ScenarioOptions options;
     options.out = m_folder;
     options.files = m_files;
-    options.brief = m_printing.count("brief") > 0;
-    options.verbose = m_printing.count("verbose") > 0;
-    options.quiet = m_printing.count("quiet") > 0;
+    options.brief = m_printing.contains("brief");
+    options.verbose = m_printing.contains("verbose");
+    options.quiet = m_printing.contains("quiet");
     options.topology.servers = servers.GetN();
     options.topology.clients = clients.GetN();
     DescribeServers(servers.Get(0), options);

@@ -269,9 +269,8 @@ double
 RunResults::Recording::HeartbeatsPerSecond() const
 {
     const auto& monitors = m_observation.Monitors();
-    const bool areSent = std::any_of(monitors.begin(), monitors.end(), [](const auto& monitor) {
-        return monitor->IsUp();
-    });
+    const bool areSent =
+        std::ranges::any_of(monitors, [](const auto& monitor) { return monitor->IsUp(); });
     const auto pairs = static_cast<double>(m_observation.Pairs().size());
     return areSent ? 2 * pairs / m_observation.Period().GetSeconds() : 0;
 }

@@ -16,7 +16,7 @@ namespace
 std::vector<FaultInterval>
 Merge(std::vector<FaultInterval> times)
 {
-    std::sort(times.begin(), times.end(), [](const FaultInterval& a, const FaultInterval& b) {
+    std::ranges::sort(times, [](const FaultInterval& a, const FaultInterval& b) {
         return a.start < b.start;
     });
     std::vector<FaultInterval> merged;
@@ -117,10 +117,9 @@ SilentTimes(const FaultLog& log, uint32_t observer, uint32_t target)
         }
     }
     const auto missed = [&](const FaultInterval& time) {
-        const auto next =
-            std::partition_point(absences.begin(), absences.end(), [&](const Span& span) {
-                return span.end && *span.end <= time.start;
-            });
+        const auto next = std::ranges::partition_point(absences, [&](const Span& span) {
+            return span.end && *span.end <= time.start;
+        });
         return next != absences.end() && (!time.end || next->start < *time.end);
     };
     std::erase_if(times, missed);

@@ -34,8 +34,7 @@ Concerns(const FaultRecord& fault, uint32_t server)
     const auto touches = [server](const Cut& link) {
         return link.from == server || link.to == server;
     };
-    return fault.node != 0 ? fault.node == server
-                           : std::any_of(fault.links.begin(), fault.links.end(), touches);
+    return fault.node != 0 ? fault.node == server : std::ranges::any_of(fault.links, touches);
 }
 
 bool
@@ -47,8 +46,8 @@ HasOtherReason(const Succession& succession, const Change& change)
     const auto holdsLeader = [&change](const PauseSpan& stall) {
         return stall.node == change.old.leadership.server && stall.span.Contains(change.decided);
     };
-    return std::any_of(succession.operations.begin(), succession.operations.end(), overlaps) ||
-           std::any_of(succession.stalls.begin(), succession.stalls.end(), holdsLeader);
+    return std::ranges::any_of(succession.operations, overlaps) ||
+           std::ranges::any_of(succession.stalls, holdsLeader);
 }
 
 /** @return whether a degradation ended a leadership by its crash, which has a record of its own */
@@ -65,9 +64,8 @@ EndsInCrash(const FaultHistory& history, const FaultRecord& fault, const Leaders
 std::vector<Campaign>::const_iterator
 CampaignFrom(const std::vector<Campaign>& campaigns, Nanos time)
 {
-    return std::partition_point(campaigns.begin(), campaigns.end(), [time](const Campaign& each) {
-        return each.start < time;
-    });
+    return std::ranges::partition_point(campaigns,
+                                        [time](const Campaign& each) { return each.start < time; });
 }
 
 Change

@@ -92,7 +92,7 @@ FaultHistory::FaultHistory(const FaultLog& log, const LabelOptions& options)
     }
     for (auto& [node, crashes] : m_crashes)
     {
-        std::stable_sort(crashes.begin(), crashes.end(), [](const auto* a, const auto* b) {
+        std::ranges::stable_sort(crashes, [](const auto* a, const auto* b) {
             return a->span.start < b->span.start;
         });
     }
@@ -180,9 +180,9 @@ FaultHistory::NextCrash(Nanos t, uint32_t node) const
     {
         return nullptr;
     }
-    const auto next = std::partition_point(known->second.begin(),
-                                           known->second.end(),
-                                           [t](const auto* down) { return down->span.start <= t; });
+    const auto next = std::ranges::partition_point(known->second, [t](const auto* down) {
+        return down->span.start <= t;
+    });
     return next == known->second.end() ? nullptr : *next;
 }
 

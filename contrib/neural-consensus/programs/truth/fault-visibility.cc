@@ -17,8 +17,7 @@ bool
 FaultVisibility::Feels(const SymptomSpan& symptom, uint32_t observer, uint32_t target)
 {
     const auto isPeer = [&](uint32_t id) {
-        return symptom.peers.empty() ||
-               std::binary_search(symptom.peers.begin(), symptom.peers.end(), id);
+        return symptom.peers.empty() || std::ranges::binary_search(symptom.peers, id);
     };
     return (symptom.node == target && isPeer(observer)) ||
            (symptom.link && symptom.node == observer && isPeer(target));

@@ -20,8 +20,7 @@ LinkDelays::Between(Nanos t, uint32_t server, uint32_t observer) const
     for (const SymptomSpan& slow : m_slowLinks.At(t))
     {
         if (slow.node == server &&
-            (slow.peers.empty() ||
-             std::binary_search(slow.peers.begin(), slow.peers.end(), observer)))
+            (slow.peers.empty() || std::ranges::binary_search(slow.peers, observer)))
         {
             delay += slow.delay;
         }

@@ -51,7 +51,7 @@ RecentFaults::Update(const FaultLog& log, Nanos since)
     {
         if (symptom.cause)
         {
-            symptom.cause = std::find(kept.begin(), kept.end(), *symptom.cause) - kept.begin();
+            symptom.cause = std::ranges::find(kept, *symptom.cause) - kept.begin();
         }
     }
     return m_recent;

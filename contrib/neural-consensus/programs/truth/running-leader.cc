@@ -21,9 +21,8 @@ const Membership&
 MembershipAt(Nanos t, const std::vector<Membership>& memberships)
 {
     static const Membership nobody;
-    const auto later = std::partition_point(memberships.begin(),
-                                            memberships.end(),
-                                            [t](const auto& each) { return each.from <= t; });
+    const auto later =
+        std::ranges::partition_point(memberships, [t](const auto& each) { return each.from <= t; });
     return later == memberships.begin() ? nobody : *std::prev(later);
 }
 
@@ -38,7 +37,7 @@ HasQuorum(const FaultHistory& history,
 {
     const std::vector<uint32_t>& voters = membership.voters;
     const std::size_t quorum = membership.quorum > 0 ? membership.quorum : voters.size() / 2 + 1;
-    const auto votes = std::count_if(voters.begin(), voters.end(), [&](uint32_t voter) {
+    const auto votes = std::ranges::count_if(voters, [&](uint32_t voter) {
         return writes(voter) &&
                (voter == leader || (Runs(history, t, voter) && !history.IsCut(t, leader, voter) &&
                                     !history.IsCut(t, voter, leader)));

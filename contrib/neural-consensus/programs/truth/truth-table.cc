@@ -37,7 +37,7 @@ TruthTable::Add(const LabelKey& key)
 void
 TruthTable::AddAll(std::vector<LabelKey> keys)
 {
-    std::sort(keys.begin(), keys.end());
+    std::ranges::sort(keys);
     for (const LabelKey& key : keys)
     {
         Add(key);

@@ -7,7 +7,6 @@
 #include <functional>
 #include <ostream>
 #include <string>
-#include <tuple>
 #include <vector>
 
 namespace ns3::faults
@@ -20,10 +19,7 @@ struct LabelKey
     uint32_t observer{0};
     uint32_t target{0};
 
-    bool operator<(const LabelKey& o) const
-    {
-        return std::tie(at, observer, target) < std::tie(o.at, o.observer, o.target);
-    }
+    auto operator<=>(const LabelKey&) const = default;
 };
 
 /** The columns of a file of labels that follow time_s, observer and target. */

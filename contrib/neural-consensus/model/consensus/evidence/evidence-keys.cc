@@ -1,5 +1,7 @@
 #include "evidence-keys.h"
 
+#include "model/codec/format.h"
+
 #include <algorithm>
 #include <bitset>
 #include <stdexcept>
@@ -156,8 +158,8 @@ Keys::Make(ServerId servers, uint64_t secret)
 {
     if (servers > MAX_SIGNER)
     {
-        throw std::invalid_argument("keys for " + std::to_string(servers) +
-                                    " servers: expected at most " + std::to_string(MAX_SIGNER));
+        throw std::invalid_argument(
+            Format("keys for {} servers: expected at most {}", servers, MAX_SIGNER));
     }
     Keys keys;
     std::shared_ptr<KeyRing> ring(new KeyRing);

@@ -28,7 +28,7 @@ class NoticeBoard
     /** @return false if the notice is there already */
     bool Add(const Notice& notice)
     {
-        if (std::find(m_notices.begin(), m_notices.end(), notice) != m_notices.end())
+        if (std::ranges::contains(m_notices, notice))
         {
             return false;
         }

@@ -120,7 +120,7 @@ RaftProofFinder::Listen(ServerId from, const Digest& digest)
 void
 RaftProofFinder::NoteOwnShelf(ServerId signer)
 {
-    const auto place = std::lower_bound(m_filled.begin(), m_filled.end(), signer - 1);
+    const auto place = std::ranges::lower_bound(m_filled, signer - 1);
     if (place == m_filled.end() || *place != signer - 1)
     {
         m_filled.insert(place, signer - 1);
@@ -157,7 +157,7 @@ RaftProofFinder::TakeStatement(const Statement& statement, bool own, ServerId wi
         return;
     }
     const auto& had = signer.own.statements.GetAll();
-    const bool known = !own && std::find(had.begin(), had.end(), statement) != had.end();
+    const bool known = !own && std::ranges::contains(had, statement);
     if (known || !(own ? signer.own : signer.relayed).statements.Add(statement))
     {
         return; // nothing new
@@ -244,8 +244,7 @@ RaftProofFinder::Convict(ServerId accused, const Statement& a, const Statement& 
     const auto done = [&](const auto& proven) {
         return proven.first == rule && proven.second == TermOf(a);
     };
-    if (!rule || signer.proven.size() >= PROOFS_KEPT ||
-        std::any_of(signer.proven.begin(), signer.proven.end(), done))
+    if (!rule || signer.proven.size() >= PROOFS_KEPT || std::ranges::any_of(signer.proven, done))
     {
         return;
     }
@@ -277,8 +276,8 @@ RaftProofFinder::Tell(ServerId to, Digest& digest)
     told.resize(m_signers.size());
     m_turn = (m_turn + 1) % m_signers.size(); // so that no signer is always the last in line
     const std::size_t count = m_filled.size();
-    const auto first = static_cast<std::size_t>(
-        std::lower_bound(m_filled.begin(), m_filled.end(), m_turn) - m_filled.begin());
+    const auto first =
+        static_cast<std::size_t>(std::ranges::lower_bound(m_filled, m_turn) - m_filled.begin());
     for (std::size_t i = 0; i < count; ++i)
     {
         const std::size_t at = m_filled[(first + i) % count];

@@ -171,7 +171,7 @@ TendermintProofFinder::Convict(ValidatorId accused,
 {
     const Position position = AssertionOf(first)->position;
     Signed& signer = m_signers[accused - 1];
-    if (position <= signer.settled || signer.proven.count(position) > 0)
+    if (position <= signer.settled || signer.proven.contains(position))
     {
         return;
     }

@@ -103,7 +103,7 @@ IsGenuine(const KeyRing& keys, const tendermint::Message& message)
 bool
 IsGenuine(const KeyRing& keys, const tendermint::Commit& commit)
 {
-    return std::all_of(commit.signatures.begin(), commit.signatures.end(), [&](const auto& s) {
+    return std::ranges::all_of(commit.signatures, [&](const auto& s) {
         return IsGenuine(keys, tendermint::Message(PrecommitOf(commit, s)));
     });
 }

@@ -170,12 +170,11 @@ ElectionAdvice::OnFailedTransfer(ServerId target)
 bool
 ElectionAdvice::CanOthersElect() const
 {
-    const auto others =
-        std::count_if(m_core.m_peers.begin(), m_core.m_peers.end(), [this](const Peer& peer) {
-            return peer.voter && !m_opinions.Suspects(peer.id) &&
-                   !m_opinions.HasProofAgainst(peer.id) &&
-                   m_core.m_now - peer.heardAt < m_core.m_config.electionTimeoutMin;
-        });
+    const auto others = std::ranges::count_if(m_core.m_peers, [this](const Peer& peer) {
+        return peer.voter && !m_opinions.Suspects(peer.id) &&
+               !m_opinions.HasProofAgainst(peer.id) &&
+               m_core.m_now - peer.heardAt < m_core.m_config.electionTimeoutMin;
+    });
     return static_cast<std::size_t>(others) >= m_core.GetMembership().QuorumSize();
 }
 

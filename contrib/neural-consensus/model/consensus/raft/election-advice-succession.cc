@@ -32,8 +32,7 @@ constexpr Term MOST_DOUBLINGS = 20;
 std::size_t
 PlaceIn(const std::vector<ServerId>& servers, ServerId id)
 {
-    return static_cast<std::size_t>(std::find(servers.begin(), servers.end(), id) -
-                                    servers.begin());
+    return static_cast<std::size_t>(std::ranges::find(servers, id) - servers.begin());
 }
 
 } // namespace
@@ -143,7 +142,7 @@ ElectionAdvice::PublishSuccession()
     {
         return; // too few round trips are known, so the order of the last leader stays
     }
-    std::sort(ranked.begin(), ranked.end());
+    std::ranges::sort(ranked);
     ranked.resize(std::min(ranked.size(), Succession::MOST_SERVERS));
     m_succession.order.clear();
     for (const auto& each : ranked)
@@ -196,7 +195,7 @@ bool
 ElectionAdvice::HaveObserversGivenUp() const
 {
     if (!HasOrder() || !m_core.m_config.observers ||
-        m_core.m_config.observers->count(m_core.m_heardFrom) == 0)
+        !m_core.m_config.observers->contains(m_core.m_heardFrom))
     {
         return false;
     }
@@ -291,7 +290,7 @@ ElectionAdvice::CountTurnsBefore() const
     const std::size_t place = m_opinions.WhyAvoid(m_core.m_config.id)
                                   ? 1 + m_succession.order.size()
                                   : placeOf(m_core.m_config.id);
-    return std::count_if(m_core.m_peers.begin(), m_core.m_peers.end(), [&](const Peer& peer) {
+    return std::ranges::count_if(m_core.m_peers, [&](const Peer& peer) {
         const Dissent* dissent = DissentOf(peer);
         if (!peer.voter || m_opinions.HasProofAgainst(peer.id) || placeOf(peer.id) >= place)
         {
@@ -331,10 +330,9 @@ ElectionAdvice::IsElectionLost() const
 TimePoint
 ElectionAdvice::ScheduleRetry()
 {
-    const bool wasRefused =
-        std::any_of(m_core.m_peers.begin(), m_core.m_peers.end(), [](const Peer& peer) {
-            return peer.answered && !peer.granted;
-        });
+    const bool wasRefused = std::ranges::any_of(m_core.m_peers, [](const Peer& peer) {
+        return peer.answered && !peer.granted;
+    });
     if (m_core.m_hardStateTicket > m_core.m_durableTicket ||
         (m_core.m_role == Role::CANDIDATE && !wasRefused))
     {

@@ -72,7 +72,7 @@ ElectionAdvice::CanDoWithoutLiars() const
         return m_core.m_role != Role::LEADER || !m_core.HasLostQuorum();
     }
     const std::vector<ServerId>& voters = m_core.GetMembership().voters;
-    const auto correct = std::count_if(voters.begin(), voters.end(), [this](ServerId id) {
+    const auto correct = std::ranges::count_if(voters, [this](ServerId id) {
         return !m_opinions.HasProofAgainst(id) && !m_opinions.Suspects(id);
     });
     const TimePoint leaderlessSince =

@@ -92,13 +92,13 @@ HealthPolicy::Avoided()
 const char*
 HealthPolicy::WhyReplace(Health leader) const
 {
-    return m_replace.count(leader) > 0 ? ReasonsOf(leader).toReplace : nullptr;
+    return m_replace.contains(leader) ? ReasonsOf(leader).toReplace : nullptr;
 }
 
 const char*
 HealthPolicy::WhyAvoid(Health server) const
 {
-    return m_avoid.count(server) > 0 ? ReasonsOf(server).toAvoid : nullptr;
+    return m_avoid.contains(server) ? ReasonsOf(server).toAvoid : nullptr;
 }
 
 double

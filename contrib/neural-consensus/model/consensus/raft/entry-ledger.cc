@@ -44,7 +44,7 @@ EntryLedger::Find(LogPosition position) const
         return nullptr;
     }
     const std::vector<SeenEntry>& here = m_seen[position.index - 1];
-    const auto found = std::find_if(here.begin(), here.end(), [&](const SeenEntry& k) {
+    const auto found = std::ranges::find_if(here, [&](const SeenEntry& k) {
         return k.entry.term == position.term;
     });
     return found == here.end() ? nullptr : &*found;

@@ -26,10 +26,10 @@ CheckServers(const Config& config)
 {
     Require(config.id != NO_SERVER && config.id <= MAX_SERVER_ID, "id: must be 1 to 65536");
     std::vector<ServerId> sorted = config.servers;
-    std::sort(sorted.begin(), sorted.end());
+    std::ranges::sort(sorted);
     Require(sorted.empty() || (sorted.front() != NO_SERVER && sorted.back() <= MAX_SERVER_ID),
             "servers: ids must be 1 to 65536");
-    Require(std::adjacent_find(sorted.begin(), sorted.end()) == sorted.end(),
+    Require(std::ranges::adjacent_find(sorted) == sorted.end(),
             "servers: each may stand there once");
 }
 

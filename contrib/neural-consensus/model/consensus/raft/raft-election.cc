@@ -150,9 +150,7 @@ RaftCore::CountVotes()
     {
         return; // the own vote does not count before it is on stable storage
     }
-    auto votes = std::count_if(m_peers.begin(), m_peers.end(), [](const Peer& p) {
-        return p.voter && p.granted;
-    });
+    auto votes = std::ranges::count_if(m_peers, [](const Peer& p) { return p.voter && p.granted; });
     votes += GetMembership().IsVoter(m_config.id) ? 1 : 0;
     if (static_cast<std::size_t>(votes) < GetMembership().QuorumSize())
     {

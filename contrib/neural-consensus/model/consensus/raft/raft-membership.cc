@@ -13,13 +13,13 @@ namespace
 bool
 Has(const std::vector<ServerId>& ids, ServerId id)
 {
-    return std::binary_search(ids.begin(), ids.end(), id);
+    return std::ranges::binary_search(ids, id);
 }
 
 void
 Insert(std::vector<ServerId>& ids, ServerId id)
 {
-    const auto at = std::lower_bound(ids.begin(), ids.end(), id);
+    const auto at = std::ranges::lower_bound(ids, id);
     if (at == ids.end() || *at != id)
     {
         ids.insert(at, id);

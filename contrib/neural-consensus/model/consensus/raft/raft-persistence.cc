@@ -17,9 +17,9 @@ RaftCore::OnPersisted(uint64_t ticket)
         Reject(NO_SERVER, "a write that was never asked for");
         return;
     }
-    const auto firstOpen = std::find_if(m_pendingWrites.begin(),
-                                        m_pendingWrites.end(),
-                                        [&](const PendingWrite& w) { return w.ticket > ticket; });
+    const auto firstOpen = std::ranges::find_if(m_pendingWrites, [&](const PendingWrite& w) {
+        return w.ticket > ticket;
+    });
     if (firstOpen == m_pendingWrites.begin())
     {
         return;
@@ -48,10 +48,9 @@ RaftCore::TicketFor(Index index) const
     uint64_t ticket = m_hardStateTicket > m_durableTicket ? m_hardStateTicket : 0;
     if (index > m_durableIndex)
     {
-        const auto found =
-            std::find_if(m_pendingWrites.begin(),
-                         m_pendingWrites.end(),
-                         [&](const PendingWrite& w) { return w.lastIndex >= index; });
+        const auto found = std::ranges::find_if(m_pendingWrites, [&](const PendingWrite& w) {
+            return w.lastIndex >= index;
+        });
         ticket = std::max(ticket, found->ticket); // there is one for every index of the log
     }
     return ticket;

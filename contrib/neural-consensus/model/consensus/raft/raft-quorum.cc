@@ -141,7 +141,7 @@ RaftCore::AnswerReads()
         return;
     }
     const uint64_t round = ReachedByQuorum(m_round, &Peer::ackedRound);
-    const auto open = std::find_if(m_reads.begin(), m_reads.end(), [&](const PendingRead& read) {
+    const auto open = std::ranges::find_if(m_reads, [&](const PendingRead& read) {
         return read.round > round || read.index > m_commitIndex;
     });
     for (auto read = m_reads.begin(); read != open; ++read)

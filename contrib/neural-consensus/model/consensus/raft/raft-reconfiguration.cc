@@ -130,9 +130,8 @@ RaftCore::RebaseMemberships()
 {
     const Membership before = GetMembership();
     const Index base = m_log.GetBaseIndex();
-    const auto after = std::find_if(m_memberships.begin(), m_memberships.end(), [&](const auto& m) {
-        return m.index > base;
-    });
+    const auto after =
+        std::ranges::find_if(m_memberships, [&](const auto& m) { return m.index > base; });
     m_memberships.erase(m_memberships.begin(), after);
     m_memberships.insert(m_memberships.begin(), {base, m_snapshot->membership});
     m_update.membershipChanged = m_update.membershipChanged || before != GetMembership();
@@ -163,7 +162,7 @@ RaftCore::UpdatePeers()
             }
         }
     }
-    std::sort(peers.begin(), peers.end(), [](const Peer& a, const Peer& b) { return a.id < b.id; });
+    std::ranges::sort(peers, [](const Peer& a, const Peer& b) { return a.id < b.id; });
     m_peers = std::move(peers);
 }
 

@@ -25,9 +25,8 @@ RaftCore::OnCompact(const Compact& compact)
     Snapshot snapshot;
     snapshot.lastIndex = compact.index;
     snapshot.lastTerm = m_log.GetTerm(compact.index);
-    const auto after = std::find_if(m_memberships.begin(), m_memberships.end(), [&](const auto& m) {
-        return m.index > compact.index;
-    });
+    const auto after =
+        std::ranges::find_if(m_memberships, [&](const auto& m) { return m.index > compact.index; });
     snapshot.membership = std::prev(after)->membership; // the first stands at the base
     if (snapshot.membership == Membership{})
     {
@@ -49,8 +48,7 @@ RaftCore::IsAwaited(Index index) const
     // long as sending takes longer than the log takes to grow. But one that hangs must not make the
     // log grow for ever.
     const Duration patience = 10 * m_config.electionTimeoutMax;
-    return m_role == Role::LEADER &&
-           std::any_of(m_peers.begin(), m_peers.end(), [&](const Peer& peer) {
+    return m_role == Role::LEADER && std::ranges::any_of(m_peers, [&](const Peer& peer) {
                return peer.snapshotTakenAt && m_now - *peer.snapshotTakenAt < patience &&
                       peer.matchIndex < index;
            });

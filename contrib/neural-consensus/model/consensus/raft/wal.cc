@@ -284,19 +284,15 @@ RecoverRecords(std::string_view bytes, DurableState& durable)
     WalRecovery recovery;
     for (;;)
     {
-        std::string_view body;
+        const auto body = codec::TakeFramedRecord(bytes.substr(recovery.goodBytes));
         PersistRequest request;
-        recovery.reason = codec::TakeFramedRecord(bytes.substr(recovery.goodBytes), body);
-        if (!recovery.reason)
-        {
-            recovery.reason = ReadRecord(body, durable, request);
-        }
+        recovery.reason = body ? ReadRecord(*body, durable, request) : body.error();
         if (recovery.reason)
         {
             return recovery;
         }
         ApplyWrite(durable, std::move(request));
-        recovery.goodBytes += codec::RECORD_FRAME_BYTES + body.size();
+        recovery.goodBytes += codec::RECORD_FRAME_BYTES + body->size();
         ++recovery.records;
     }
 }

@@ -108,7 +108,7 @@ ClientTable::RoundTrip(raft::TimePoint now) const
 uint16_t
 ClientTable::CountFresh(raft::TimePoint now) const
 {
-    return std::count_if(m_clients.begin(), m_clients.end(), [now](const auto& each) {
+    return std::ranges::count_if(m_clients, [now](const auto& each) {
         return each.second.roundTrip > raft::Duration::zero() &&
                now - each.second.contactAt < FRESH_FOR;
     });
@@ -117,7 +117,7 @@ ClientTable::CountFresh(raft::TimePoint now) const
 uint16_t
 ClientTable::CountHeard(raft::TimePoint now) const
 {
-    return std::count_if(m_clients.begin(), m_clients.end(), [now](const auto& each) {
+    return std::ranges::count_if(m_clients, [now](const auto& each) {
         return now - each.second.heardAt < HEARD_FOR;
     });
 }
@@ -132,7 +132,7 @@ raft::Duration
 ClientTable::Wait() const
 {
     return m_meanWaits.size() < BATCHES ? raft::Duration::zero()
-                                        : *std::min_element(m_meanWaits.begin(), m_meanWaits.end());
+                                        : *std::ranges::min_element(m_meanWaits);
 }
 
 } // namespace ns3

@@ -35,22 +35,22 @@ LeaderFinder::IsTold() const
 uint32_t
 LeaderFinder::After(uint32_t server) const
 {
-    auto at = std::find(m_servers.begin(), m_servers.end(), server);
+    auto at = std::ranges::find(m_servers, server);
     return at == m_servers.end() || ++at == m_servers.end() ? m_servers.front() : *at;
 }
 
 uint32_t
 LeaderFinder::AfterRefusal(uint32_t server, uint32_t named) const
 {
-    const bool isUseful = m_followsRedirects && named != server &&
-                          std::count(m_servers.begin(), m_servers.end(), named) > 0;
+    const bool isUseful =
+        m_followsRedirects && named != server && std::ranges::contains(m_servers, named);
     return isUseful ? named : After(server);
 }
 
 const char*
 LeaderFinder::OnAnnouncement(uint32_t server, raft::Term term)
 {
-    if (std::count(m_servers.begin(), m_servers.end(), server) == 0)
+    if (!std::ranges::contains(m_servers, server))
     {
         return "it is no server of this client";
     }
@@ -59,7 +59,7 @@ LeaderFinder::OnAnnouncement(uint32_t server, raft::Term term)
     {
         return "its term is not above that of the known leader";
     }
-    if (m_doubted.count(server) > 0)
+    if (m_doubted.contains(server))
     {
         return "it has not answered since its last announcement";
     }

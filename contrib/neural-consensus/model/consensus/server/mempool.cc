@@ -30,7 +30,7 @@ Mempool::Add(const store::Command& command, std::string bytes)
 bool
 Mempool::Has(const store::Command& command) const
 {
-    return m_arrivals.count(KeyOf(command)) > 0;
+    return m_arrivals.contains(KeyOf(command));
 }
 
 void

@@ -2,6 +2,7 @@
 // What a ProtocolApplication does for its protocol. There is no process while the protocol's
 // destructor runs, so its calls have no effect.
 
+#include "model/codec/format.h"
 #include "model/consensus/plugin/agreement-check.h"
 #include "model/consensus/plugin/stored-records.h"
 #include "model/environment/host/nanos.h"
@@ -176,7 +177,7 @@ bool
 ProtocolApplication::IsLying(std::string_view lie, uint32_t to)
 {
     const std::set<std::string>& named = GetProperties().lies;
-    if (std::none_of(named.begin(), named.end(), [lie](const auto& each) { return each == lie; }))
+    if (std::ranges::none_of(named, [lie](const auto& each) { return each == lie; }))
     {
         throw std::invalid_argument(GetProtocolName() + " asks for the lie \"" + std::string(lie) +
                                     "\": expected one of its ProtocolProperties::lies");
@@ -190,8 +191,8 @@ ProtocolApplication::Accuse(uint32_t peer)
 {
     if (!IsServer(peer))
     {
-        throw std::invalid_argument(GetProtocolName() + " accuses " + std::to_string(peer) +
-                                    ": expected the id of a server");
+        throw std::invalid_argument(
+            Format("{} accuses {}: expected the id of a server", GetProtocolName(), peer));
     }
     if (m_process && peer != m_serverId)
     {

@@ -386,7 +386,7 @@ ProtocolApplication::HandleWritten(uint64_t ticket)
 bool
 ProtocolApplication::IsServer(uint32_t id) const
 {
-    return std::find(Servers().begin(), Servers().end(), id) != Servers().end();
+    return std::ranges::contains(Servers(), id);
 }
 
 } // namespace ns3

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // When a client begins operations, and which ones.
 
+#include "model/codec/format.h"
 #include "model/environment/host/warm-up-end.h"
 #include "raft-client-application.h"
 
@@ -58,8 +59,7 @@ RaftClientApplication::StartOperation()
         (usesOtherKeys ? "w" : "k") + std::to_string(m_choice->GetInteger(0, m_keys - 1));
     if (operation.put)
     {
-        operation.value =
-            "c" + std::to_string(m_clientId) + "-" + std::to_string(m_lastRequest + 1);
+        operation.value = Format("c{}-{}", m_clientId, m_lastRequest + 1);
         operation.value.resize(std::max<std::size_t>(operation.value.size(), m_valueSize), '.');
     }
     Begin(std::move(pending));

@@ -1,6 +1,7 @@
 #include "raft-client-application.h"
 
 #include "leader-finder.h"
+#include "model/codec/format.h"
 #include "model/environment/net/colocated-ids.h"
 #include "model/environment/net/host-id.h"
 #include "protocol-application.h"
@@ -69,7 +70,7 @@ RaftClientApplication::IsClientOf(Ptr<Node> server) const
 {
     const Ptr<HostNetwork> own = m_network ? m_network : HostNetworkOf(GetNode());
     return own->GetDirectory() == HostNetworkOf(server)->GetDirectory() &&
-           std::count(m_servers.begin(), m_servers.end(), HostIdOf(server)) > 0;
+           std::ranges::contains(m_servers, HostIdOf(server));
 }
 
 void
@@ -77,9 +78,8 @@ RaftClientApplication::Propose(std::string command, ResultCallback done)
 {
     if (command.size() > MAX_COMMAND_BYTES)
     {
-        throw std::invalid_argument("command of " + std::to_string(command.size()) +
-                                    " bytes: expected at most " +
-                                    std::to_string(MAX_COMMAND_BYTES));
+        throw std::invalid_argument(
+            Format("command of {} bytes: expected at most {}", command.size(), MAX_COMMAND_BYTES));
     }
     Pending pending;
     pending.operation.value = std::move(command);
@@ -179,10 +179,10 @@ RaftClientApplication::StartApplication()
     const bool isStream = m_transport->MaxMessageSize() > MAX_STREAMED_VALUE;
     if (m_valueSize > (isStream ? MAX_STREAMED_VALUE : MAX_COMMAND_BYTES))
     {
-        throw std::invalid_argument("ns3::RaftClientApplication::ValueSize is " +
-                                    std::to_string(m_valueSize) +
-                                    ": expected at most 60000, or 1000000 over TCP "
-                                    "(--transport=tcp) with its default buffers");
+        throw std::invalid_argument(
+            Format("ns3::RaftClientApplication::ValueSize is {}: expected at most 60000, or "
+                   "1000000 over TCP (--transport=tcp) with its default buffers",
+                   m_valueSize));
     }
     m_running = true;
     Register();

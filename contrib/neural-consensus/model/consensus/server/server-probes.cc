@@ -35,7 +35,7 @@ ServerProbes::BeginRound(raft::TimePoint now, uint64_t requests)
     {
         counts.push_back(lost);
     }
-    std::sort(counts.begin(), counts.end());
+    std::ranges::sort(counts);
     m_medianLost = counts.empty() ? 0 : counts[(counts.size() - 1) / 2];
 }
 
@@ -61,13 +61,13 @@ ServerProbes::FindLateAfter() const
     for (const auto& [server, distance] : m_distances)
     {
         farthest = std::max(farthest, distance);
-        latest.push_back(echoes.count(server) > 0 ? echoes.at(server) : PERIOD);
+        latest.push_back(echoes.contains(server) ? echoes.at(server) : PERIOD);
     }
     if (latest.empty())
     {
         return raft::Duration::max();
     }
-    std::sort(latest.begin(), latest.end());
+    std::ranges::sort(latest);
     return UNNOTICED + ROUND_TRIPS_OF_A_READ * std::max(farthest, latest[(latest.size() - 1) / 2]);
 }
 

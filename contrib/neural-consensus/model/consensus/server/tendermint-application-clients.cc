@@ -17,7 +17,7 @@ TendermintApplication::HandleRequest(uint32_t from, Ptr<Packet> packet)
 {
     auto bytes = ClientRequestHeader::Parse(packet);
     const auto command = bytes ? store::Command::Decode(*bytes) : std::nullopt;
-    const bool isPassedOn = std::find(m_peers.begin(), m_peers.end(), from) != m_peers.end();
+    const bool isPassedOn = std::ranges::contains(m_peers, from);
     if (!command || (command->client != from && !isPassedOn))
     {
         Complain("client request that is no command of that client");

@@ -21,9 +21,8 @@ Summarise(const VoteSet& votes, TendermintWant::Kind kind, Round round)
     std::vector<TendermintWant::Held> summary;
     for (const Vote& vote : votes.GetAll())
     {
-        auto at = std::find_if(summary.begin(), summary.end(), [&](const auto& held) {
-            return held.value == vote.value;
-        });
+        auto at = std::ranges::find_if(summary,
+                                       [&](const auto& held) { return held.value == vote.value; });
         if (at == summary.end())
         {
             at = summary.insert(at, {kind, round, vote.value, {}});

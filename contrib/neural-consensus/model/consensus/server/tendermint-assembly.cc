@@ -52,16 +52,14 @@ TendermintAssembly::Add(uint32_t from, TendermintPart part)
 {
     constexpr std::size_t MOST_PURPOSES = 4; // a block is seldom proposed in more rounds at a time
     Partial& partial = Find(from, part);
-    const bool isNew = std::find(partial.purposes.begin(), partial.purposes.end(), part.purpose) ==
-                       partial.purposes.end();
+    const bool isNew = !std::ranges::contains(partial.purposes, part.purpose);
     if (part.purpose.index() != 0 && isNew && partial.purposes.size() < MOST_PURPOSES)
     {
         partial.purposes.push_back(std::move(part.purpose));
     }
     partial.parts.Add(part.index + 1);
-    std::copy(part.bytes.begin(),
-              part.bytes.end(),
-              partial.bytes.begin() + uint64_t{part.index} * TendermintPart::BYTES);
+    std::ranges::copy(part.bytes,
+                      partial.bytes.begin() + uint64_t{part.index} * TendermintPart::BYTES);
     const uint32_t parts = (part.size + TendermintPart::BYTES - 1) / TendermintPart::BYTES;
     if (partial.parts.Count() < parts)
     {
@@ -97,9 +95,8 @@ TendermintAssembly::Find(uint32_t from, const TendermintPart& part)
     }
     if (count == PER_SENDER)
     {
-        m_partials.erase(std::find_if(m_partials.begin(), m_partials.end(), [&](const Partial& p) {
-            return p.from == from;
-        }));
+        m_partials.erase(
+            std::ranges::find_if(m_partials, [&](const Partial& p) { return p.from == from; }));
     }
     Partial partial;
     partial.from = from;

@@ -37,8 +37,8 @@ TendermintBlockPool::Take(uint32_t from, const TendermintPart& part, Height next
     {
         auto whole = m_assembly.Add(from, part);
         const auto isFrom = [&](const PooledBlock& known) { return known.from == from; };
-        if (!whole || std::count_if(m_blocks.begin(), m_blocks.end(), isFrom) >=
-                          static_cast<std::ptrdiff_t>(PER_SENDER))
+        if (!whole ||
+            std::ranges::count_if(m_blocks, isFrom) >= static_cast<std::ptrdiff_t>(PER_SENDER))
         {
             return {};
         }
@@ -78,7 +78,7 @@ TendermintBlockPool::Find(ValueId value) const
 const TendermintBlockPool::PooledBlock*
 TendermintBlockPool::FindPooled(ValueId value) const
 {
-    const auto at = std::find_if(m_blocks.begin(), m_blocks.end(), [&](const PooledBlock& known) {
+    const auto at = std::ranges::find_if(m_blocks, [&](const PooledBlock& known) {
         return known.block->GetId() == value;
     });
     return at == m_blocks.end() ? nullptr : &*at;

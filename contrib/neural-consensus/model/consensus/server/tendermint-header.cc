@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "tendermint-header.h"
 
-#include <iomanip>
-#include <sstream>
+#include "model/codec/format.h"
 
 namespace ns3
 {
@@ -15,9 +14,7 @@ namespace
 std::string
 BlockName(tendermint::ValueId value)
 {
-    std::ostringstream name;
-    name << std::hex << std::setfill('0') << std::setw(16) << value;
-    return value == tendermint::NIL ? "nil" : name.str();
+    return value == tendermint::NIL ? "nil" : Format("{:016x}", value);
 }
 
 void

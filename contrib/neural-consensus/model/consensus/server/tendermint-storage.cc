@@ -77,13 +77,12 @@ ApplyWrite(TendermintDurable& durable, TendermintWrite write)
 void
 RecoverRecords(std::string_view bytes, TendermintDurable& durable)
 {
-    std::string_view body;
-    while (!codec::TakeFramedRecord(bytes, body))
+    while (const auto body = codec::TakeFramedRecord(bytes))
     {
-        const std::size_t size = codec::RECORD_FRAME_BYTES + body.size();
-        if (body.front() == BLOCK)
+        const std::size_t size = codec::RECORD_FRAME_BYTES + body->size();
+        if (body->front() == BLOCK)
         {
-            auto block = std::make_shared<const TendermintBlockBytes>(std::string(body.substr(1)));
+            auto block = std::make_shared<const TendermintBlockBytes>(std::string(body->substr(1)));
             durable.blocks[block->GetId()] = std::move(block);
         }
         else

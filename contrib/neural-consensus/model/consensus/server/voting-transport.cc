@@ -54,7 +54,7 @@ VotingTransport::Receive(uint32_t from, Ptr<Packet> message)
     auto& [asked, replies] = poll->second;
     const std::string& bytes = replies[from] = ClientReplyHeader::Encode(*reply);
     const auto isEqual = [&bytes](const auto& each) { return each.second == bytes; };
-    if (std::count_if(replies.begin(), replies.end(), isEqual) >= m_equalReplies)
+    if (std::ranges::count_if(replies, isEqual) >= m_equalReplies)
     {
         const uint32_t server = asked;
         m_polls.erase(poll);

@@ -1,5 +1,7 @@
 #include "linearizability.h"
 
+#include "model/codec/format.h"
+
 #include <algorithm>
 #include <map>
 #include <stdexcept>
@@ -58,7 +60,7 @@ Quoted(std::string_view text)
 std::string
 Who(const Operation& operation)
 {
-    return "client " + std::to_string(operation.client) + (operation.put ? "'s put" : "'s get");
+    return Format("client {}{}", operation.client, operation.put ? "'s put" : "'s get");
 }
 
 /** For example "client 2's get from 1.5 s to 1.75 s". */
@@ -222,7 +224,7 @@ class Checker
     /** Sorts forward zones by time; any two that overlap have neighbours between them that do. */
     void CheckForward(std::vector<const Cluster*>& forward)
     {
-        std::stable_sort(forward.begin(), forward.end(), [&](const auto* a, const auto* b) {
+        std::ranges::stable_sort(forward, [&](const auto* a, const auto* b) {
             ++m_verdict.steps;
             return a->FirstReturn() < b->FirstReturn();
         });

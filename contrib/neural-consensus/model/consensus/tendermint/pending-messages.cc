@@ -26,9 +26,7 @@ PendingMessages::Add(const Incoming& message)
             std::tie(proposal.proposer, proposal.height, proposal.round);
     }
     std::vector<Entry>& entries = m_entries[sender];
-    if (std::any_of(entries.begin(), entries.end(), [&](const Entry& e) {
-            return e.message == message;
-        }))
+    if (std::ranges::any_of(entries, [&](const Entry& e) { return e.message == message; }))
     {
         return true;
     }
@@ -78,9 +76,7 @@ PendingMessages::Take(Height height, Round round)
         std::move(due, entries.end(), std::back_inserter(taken));
         entries.erase(due, entries.end());
     }
-    std::sort(taken.begin(), taken.end(), [](const Entry& a, const Entry& b) {
-        return a.arrival < b.arrival;
-    });
+    std::ranges::sort(taken, [](const Entry& a, const Entry& b) { return a.arrival < b.arrival; });
     std::vector<Incoming> messages;
     for (Entry& entry : taken)
     {

@@ -44,8 +44,7 @@ ProposerSchedule::TakeTurn(Priorities& priorities) const
     {
         priorities[i] += static_cast<int64_t>(m_validators[i].power);
     }
-    const auto highest =
-        std::max_element(priorities.begin(), priorities.end()); // the first, if tied
+    const auto highest = std::ranges::max_element(priorities); // the first, if tied
     *highest -= m_total;
     return static_cast<std::size_t>(highest - priorities.begin());
 }

@@ -36,10 +36,9 @@ CheckValidators(const Config& config)
         total += validator.power;
         ids.push_back(validator.id);
     }
-    std::sort(ids.begin(), ids.end());
-    Require(std::adjacent_find(ids.begin(), ids.end()) == ids.end(),
-            "validators: each may stand there once");
-    Require(std::binary_search(ids.begin(), ids.end(), config.id), "id: must be a validator");
+    std::ranges::sort(ids);
+    Require(std::ranges::adjacent_find(ids) == ids.end(), "validators: each may stand there once");
+    Require(std::ranges::binary_search(ids, config.id), "id: must be a validator");
 }
 
 } // namespace

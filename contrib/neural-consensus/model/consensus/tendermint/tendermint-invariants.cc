@@ -1,5 +1,7 @@
 #include "tendermint-invariants.h"
 
+#include "model/codec/format.h"
+
 #include <string>
 #include <utility>
 
@@ -14,8 +16,8 @@ Require(bool holds, const char* property, ValidatorId id, Height height, const c
 {
     if (!holds)
     {
-        throw InvariantViolation(std::string(property) + ": validator " + std::to_string(id) +
-                                 " at height " + std::to_string(height) + ' ' + what);
+        throw InvariantViolation(
+            Format("{}: validator {} at height {} {}", property, id, height, what));
     }
 }
 
@@ -63,7 +65,7 @@ void
 InvariantChecker::AfterRestart(const TendermintCore& core, const DurableState& durable)
 {
     const ValidatorId id = core.GetConfig().id;
-    if (m_distrusted.count(id) > 0)
+    if (m_distrusted.contains(id))
     {
         return;
     }
@@ -81,7 +83,7 @@ void
 InvariantChecker::AfterStep(const TendermintCore& core, const Update& update)
 {
     const ValidatorId id = core.GetConfig().id;
-    if (m_distrusted.count(id) > 0)
+    if (m_distrusted.contains(id))
     {
         return;
     }
@@ -189,7 +191,7 @@ InvariantChecker::CheckDecision(const Last& before, ValidatorId id, const Commit
         power += signers.insert(signer).second ? m_validators.GetPower(signer) : 0;
         const auto said = m_said.find(
             {signer, commit.height, commit.round, static_cast<uint8_t>(VoteType::PRECOMMIT)});
-        const bool watched = m_last.count(signer) > 0;
+        const bool watched = m_last.contains(signer);
         // One that is alone sends nothing.
         const bool sent = said == m_said.end() ? signer == id : said->second.first == commit.value;
         Require(!watched || sent,
@@ -218,7 +220,7 @@ InvariantChecker::AfterSend(const Message& message)
         said = {proposal.value, proposal.validRound};
     }
     const ValidatorId id = std::get<0>(position);
-    Require(m_distrusted.count(id) > 0 || m_said.emplace(position, said).first->second == said,
+    Require(m_distrusted.contains(id) || m_said.emplace(position, said).first->second == said,
             "one vote a position",
             id,
             std::get<1>(position),

@@ -30,10 +30,9 @@ TendermintCore::Take(const ReceiveProposal& received)
     const auto hasValue = [&](const ReceiveProposal& p) { return p.proposal.value == value; };
     // Two are kept in any case, and then only what somebody votes for.
     const bool wanted =
-        std::none_of(proposals.begin(), proposals.end(), hasValue) &&
+        std::ranges::none_of(proposals, hasValue) &&
         (messages.prevotes.GetPower(value) > 0 || messages.precommits.GetPower(value) > 0);
-    if (std::none_of(proposals.begin(), proposals.end(), isThis) &&
-        (proposals.size() < 2 || wanted))
+    if (std::ranges::none_of(proposals, isThis) && (proposals.size() < 2 || wanted))
     {
         proposals.push_back(received);
         m_unwritten.emplace_back(received);

@@ -38,7 +38,7 @@ TendermintCore::On(const Tick& /* tick */)
     // An update has room for one decision.
     while (!m_update.decision && NextDeadline() <= m_now)
     {
-        const auto earliest = std::min_element(m_deadlines.begin(), m_deadlines.end());
+        const auto earliest = std::ranges::min_element(m_deadlines);
         const auto step = static_cast<RoundStep>(earliest - m_deadlines.begin());
         On(Timeout{m_height, m_round, step});
     }
@@ -74,7 +74,7 @@ TendermintCore::On(const Timeout& timeout)
 TimePoint
 TendermintCore::NextDeadline() const
 {
-    return *std::min_element(m_deadlines.begin(), m_deadlines.end());
+    return *std::ranges::min_element(m_deadlines);
 }
 
 } // namespace ns3::tendermint

@@ -122,13 +122,13 @@ RecoverRecords(std::string_view bytes, DurableState& durable)
     WalRecovery recovery;
     for (;;)
     {
-        std::string_view body;
-        recovery.reason = codec::TakeFramedRecord(bytes.substr(recovery.goodBytes), body);
-        if (recovery.reason)
+        const auto body = codec::TakeFramedRecord(bytes.substr(recovery.goodBytes));
+        if (!body)
         {
+            recovery.reason = body.error();
             return recovery;
         }
-        codec::ByteReader in(body);
+        codec::ByteReader in(*body);
         Record record = ReadRecord(in);
         if (!in.AtEnd())
         {
@@ -142,7 +142,7 @@ RecoverRecords(std::string_view bytes, DurableState& durable)
             return recovery;
         }
         ApplyRecord(durable, std::move(record));
-        recovery.goodBytes += codec::RECORD_FRAME_BYTES + body.size();
+        recovery.goodBytes += codec::RECORD_FRAME_BYTES + body->size();
         ++recovery.records;
     }
 }

@@ -9,9 +9,8 @@ namespace ns3::tendermint
 ValidatorSet::ValidatorSet(std::vector<Validator> validators)
     : m_validators(std::move(validators))
 {
-    std::sort(m_validators.begin(), m_validators.end(), [](const Validator& a, const Validator& b) {
-        return a.id < b.id;
-    });
+    std::ranges::sort(m_validators,
+                      [](const Validator& a, const Validator& b) { return a.id < b.id; });
     for (const Validator& validator : m_validators)
     {
         m_total += validator.power;

@@ -15,9 +15,8 @@ VoteSet::Add(const ValidatorSet& validators, const Vote& vote)
     {
         return false;
     }
-    auto tally = std::find_if(m_tallies.begin(), m_tallies.end(), [&](const Tally& t) {
-        return t.value == vote.value;
-    });
+    auto tally =
+        std::ranges::find_if(m_tallies, [&](const Tally& t) { return t.value == vote.value; });
     const bool wanted = tally != m_tallies.end() && tally->somebodysFirst;
     if (count >= 2 && !wanted)
     {
@@ -42,7 +41,7 @@ VoteSet::Add(const ValidatorSet& validators, const Vote& vote)
 bool
 VoteSet::Has(const Vote& vote) const
 {
-    return std::any_of(m_votes.begin(), m_votes.end(), [&](const Vote& v) {
+    return std::ranges::any_of(m_votes, [&](const Vote& v) {
         return v.validator == vote.validator && v.value == vote.value;
     });
 }

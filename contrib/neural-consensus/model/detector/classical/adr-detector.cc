@@ -67,7 +67,7 @@ AdrDetector::Learn(Nanos delay)
         m_delays[m_next] = delay;
         m_next = (m_next + 1) % m_settings.window;
     }
-    m_sorted.insert(std::upper_bound(m_sorted.begin(), m_sorted.end(), delay), delay);
+    m_sorted.insert(std::ranges::upper_bound(m_sorted, delay), delay);
 }
 
 void

@@ -1,5 +1,6 @@
 #include "detector-parameter-reader.h"
 
+#include "model/codec/format.h"
 #include "model/codec/text-values.h"
 
 #include <stdexcept>
@@ -26,7 +27,7 @@ DetectorParameterReader::DetectorParameterReader(std::string detector,
 bool
 DetectorParameterReader::Has(const std::string& key) const
 {
-    return m_values.count(key) > 0;
+    return m_values.contains(key);
 }
 
 Nanos
@@ -75,9 +76,7 @@ DetectorParameterReader::Count(const std::string& key,
     const std::optional<std::size_t> value = codec::ParseAs<std::size_t>(*text);
     if (!value || *value < low || *value > high)
     {
-        Fail(key,
-             *text,
-             "a whole number from " + std::to_string(low) + " to " + std::to_string(high));
+        Fail(key, *text, Format("a whole number from {} to {}", low, high));
     }
     return *value;
 }
@@ -98,7 +97,7 @@ DetectorParameterReader::Finish() const
 {
     for (const auto& [key, value] : m_values)
     {
-        if (m_known.count(key) == 0)
+        if (!m_known.contains(key))
         {
             throw std::invalid_argument("detector " + m_detector + ": unknown parameter \"" + key +
                                         "\", expected one of " + codec::Join(m_known));

@@ -37,7 +37,7 @@ ExpectedArrivalDetector::OnArrival(const PeerArrival& arrival)
 double
 ExpectedArrivalDetector::Level(Nanos now) const
 {
-    return m_next ? std::chrono::duration<double>(now - m_next->arrival).count() : 0;
+    return m_next ? InSeconds(now - m_next->arrival) : 0;
 }
 
 bool

@@ -30,7 +30,7 @@ FailureClass
 ParseFailureClass(const std::string& name)
 {
     const auto& names = FailureClassNames();
-    const auto found = std::find(names.begin(), names.end(), name);
+    const auto found = std::ranges::find(names, name);
     if (found == names.end())
     {
         throw std::invalid_argument("unknown class '" + name + "': expected one of " +

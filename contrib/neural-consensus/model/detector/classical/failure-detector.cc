@@ -196,20 +196,24 @@ AllDetectors()
 }
 
 /**
- * Two keys of the neural detectors have the manual's name and an older one, which files keep.
- * python/neural_consensus/compare/settings.py has the same pairs. Stored files may also have
- * `worth` for `cost`.
- *
- * @return the name of a key in files
+ * Two keys of the neural detectors, with the names that they have in files. Both names are
+ * accepted. python/neural_consensus/compare/settings.py has the same pairs.
  */
+constexpr std::pair<const char*, const char*> STORED_KEYS[] = {{"false-positives", "mistakes"},
+                                                               {"wrong-reports", "false-alarms"}};
+
+/** @return the manual's name of a key */
 std::string
-StoredKey(const std::string& detector, const std::string& key)
+KeyOf(const std::string& detector, const std::string& given)
 {
-    if (detector != "neural" && detector != "lstm")
+    for (const auto& [key, stored] : STORED_KEYS)
     {
-        return key;
+        if (given == stored && StoredKey(detector, key) == stored)
+        {
+            return key;
+        }
     }
-    return key == "false-positives" ? "mistakes" : key == "wrong-reports" ? "false-alarms" : key;
+    return given;
 }
 
 } // namespace
@@ -274,6 +278,19 @@ FailureDetectorNames()
     return AllDetectors().Names();
 }
 
+std::string
+StoredKey(const std::string& detector, const std::string& key)
+{
+    for (const auto& [inManual, stored] : STORED_KEYS)
+    {
+        if (key == inManual && (detector == "neural" || detector == "lstm"))
+        {
+            return stored;
+        }
+    }
+    return key;
+}
+
 DetectorSpec
 ParseDetectorSpec(const std::string& text)
 {
@@ -291,7 +308,7 @@ ParseDetectorSpec(const std::string& text)
             throw std::invalid_argument("detector " + spec.name + ": \"" + part +
                                         "\", expected key=value");
         }
-        const std::string key = StoredKey(spec.name, part.substr(0, equals));
+        const std::string key = KeyOf(spec.name, part.substr(0, equals));
         if (!spec.parameters.emplace(key, part.substr(equals + 1)).second)
         {
             throw std::invalid_argument("detector " + spec.name + ": parameter \"" +

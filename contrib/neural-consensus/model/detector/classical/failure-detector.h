@@ -143,6 +143,9 @@ struct DetectorSpec
  */
 DetectorSpec ParseDetectorSpec(const std::string& text);
 
+/** @return the name that a detector's key has in files */
+std::string StoredKey(const std::string& detector, const std::string& key);
+
 /**
  * Any detector can be combined over observers (SuspicionGossip), which its key `gossip` asks for.
  * @return how many observers have to suspect a peer, from 1 to SuspectSet::MAX_SERVER; 0 where the

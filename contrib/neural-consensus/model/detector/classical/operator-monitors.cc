@@ -67,7 +67,7 @@ void
 Register(const std::string& name, FailureDetectorFactory make, bool countsVotes = false)
 {
     const auto& known = FailureDetectorNames();
-    if (std::find(known.begin(), known.end(), name) == known.end())
+    if (!std::ranges::contains(known, name))
     {
         RegisterFailureDetector(name, std::move(make));
         Monitors()[name] = countsVotes;
@@ -131,7 +131,7 @@ RegisterOperatorMonitors()
 bool
 IsOperatorMonitor(const std::string& name)
 {
-    return Monitors().count(name) > 0;
+    return Monitors().contains(name);
 }
 
 bool

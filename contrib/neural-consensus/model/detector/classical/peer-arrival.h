@@ -1,7 +1,8 @@
 #ifndef PEER_ARRIVAL_H
 #define PEER_ARRIVAL_H
 
-#include <chrono>
+#include "ns3/nanoseconds.h"
+
 #include <cstdint>
 #include <optional>
 
@@ -14,7 +15,7 @@ namespace ns3::detection
 {
 
 /** A moment on the observer's own clock, or a span of time. */
-using Nanos = std::chrono::nanoseconds;
+using ns3::Nanos;
 
 /**
  * How far a peer says that it is, in words that fit every protocol that agrees on a log. The whole

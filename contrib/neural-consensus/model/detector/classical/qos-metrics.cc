@@ -105,9 +105,8 @@ HealthySpans(const std::vector<FaultInterval>& faults, Nanos begin, Nanos end, N
 std::vector<Span>::const_iterator
 FirstEndingFrom(const std::vector<Span>& spans, Nanos time)
 {
-    return std::partition_point(spans.begin(), spans.end(), [time](const Span& span) {
-        return span.end < time;
-    });
+    return std::ranges::partition_point(spans,
+                                        [time](const Span& span) { return span.end < time; });
 }
 
 /** @return T_D of one fault */
@@ -208,7 +207,7 @@ MeasureQos(const std::vector<SuspicionChange>& changes,
 std::optional<Nanos>
 TimeToTrust(const std::vector<SuspicionChange>& changes, Nanos from, Nanos end)
 {
-    auto next = std::partition_point(changes.begin(), changes.end(), [=](const auto& change) {
+    auto next = std::ranges::partition_point(changes, [=](const auto& change) {
         return change.time <= from && change.time < end;
     });
     const bool suspected = next != changes.begin() && std::prev(next)->suspected;

@@ -26,7 +26,7 @@ QosStatistics::Merge(const QosStatistics& other)
 double
 QosStatistics::Hours() const
 {
-    return std::chrono::duration<double>(exposure).count() / SECONDS_PER_HOUR;
+    return InSeconds(exposure) / SECONDS_PER_HOUR;
 }
 
 std::optional<double>
@@ -56,7 +56,7 @@ QosStatistics::QueryAccuracy() const
     {
         return std::nullopt;
     }
-    return 1 - mistakes.SumSeconds() / std::chrono::duration<double>(exposure).count();
+    return 1 - mistakes.SumSeconds() / InSeconds(exposure);
 }
 
 std::optional<double>

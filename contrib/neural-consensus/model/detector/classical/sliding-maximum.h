@@ -1,9 +1,10 @@
 #ifndef SLIDING_MAXIMUM_H
 #define SLIDING_MAXIMUM_H
 
+#include "ns3/nanoseconds.h"
+
 #include <algorithm>
 #include <array>
-#include <chrono>
 #include <cstddef>
 #include <cstdint>
 
@@ -21,8 +22,6 @@ template <typename Value, std::size_t PIECES>
 class SlidingMaximum
 {
   public:
-    using Nanos = std::chrono::nanoseconds;
-
     /** @param span to look back on, at least PIECES ns */
     explicit SlidingMaximum(Nanos span)
         : m_length(span / static_cast<int64_t>(PIECES))

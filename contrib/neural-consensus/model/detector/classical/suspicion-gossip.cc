@@ -1,5 +1,7 @@
 #include "suspicion-gossip.h"
 
+#include "model/codec/format.h"
+
 #include <algorithm>
 #include <stdexcept>
 #include <string>
@@ -23,13 +25,12 @@ SuspicionGossip::SuspicionGossip(const std::vector<uint32_t>& watched,
         m_watched.Set(target, true);
         if (!m_watched.Has(target))
         {
-            throw std::invalid_argument("gossip: server " + std::to_string(target) +
-                                        ", expected 1 to " +
-                                        std::to_string(SuspectSet::MAX_SERVER));
+            throw std::invalid_argument(
+                Format("gossip: server {}, expected 1 to {}", target, SuspectSet::MAX_SERVER));
         }
         highest = std::max(highest, target);
     }
-    if (voteLife <= Nanos(0) || std::count(m_quorums.begin(), m_quorums.end(), 0U) > 0)
+    if (voteLife <= Nanos(0) || std::ranges::contains(m_quorums, 0U))
     {
         throw std::invalid_argument("gossip: expected a vote life and quorums above 0");
     }
@@ -160,7 +161,7 @@ SuspicionGossip::Count(std::size_t detector, uint32_t target, bool suspected)
 const std::vector<SuspicionGossip::Change>&
 SuspicionGossip::SortChanges()
 {
-    std::sort(m_changes.begin(), m_changes.end(), [](const Change& a, const Change& b) {
+    std::ranges::sort(m_changes, [](const Change& a, const Change& b) {
         return std::tie(a.target, a.detector) < std::tie(b.target, b.detector);
     });
     return m_changes;

@@ -43,7 +43,7 @@ SwimBroadcasts::Take(std::size_t most, uint32_t except, std::vector<SwimStatemen
     }
     std::erase_if(m_pending,
                   [this](const Pending& pending) { return pending.transmissions >= m_limit; });
-    std::sort(m_pending.begin(), m_pending.end(), [](const Pending& a, const Pending& b) {
+    std::ranges::sort(m_pending, [](const Pending& a, const Pending& b) {
         return a.transmissions != b.transmissions ? a.transmissions < b.transmissions
                                                   : a.age > b.age;
     });

@@ -27,8 +27,8 @@ SwimConfig::Validate() const
     Require(self > 0, "id: must be above 0");
     std::vector<uint32_t> sorted = others;
     sorted.push_back(self);
-    std::sort(sorted.begin(), sorted.end());
-    Require(sorted.front() > 0 && std::adjacent_find(sorted.begin(), sorted.end()) == sorted.end(),
+    std::ranges::sort(sorted);
+    Require(sorted.front() > 0 && std::ranges::adjacent_find(sorted) == sorted.end(),
             "members: ids must be above 0, each once");
     Require(probeTimeout > Nanos(0), "ProbeTimeout: must be above 0");
     Require(probeTimeout < probeInterval, "ProbeTimeout: must be below ProbeInterval");

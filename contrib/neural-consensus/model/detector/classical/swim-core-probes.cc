@@ -94,7 +94,7 @@ SwimCore::OnPingRequest(Nanos now, const SwimMessage& message)
         return;
     }
     // A member has one probe at a time: a new request takes the place of its last one.
-    auto relay = std::find_if(m_relays.begin(), m_relays.end(), [&](const Relay& known) {
+    auto relay = std::ranges::find_if(m_relays, [&](const Relay& known) {
         return known.asker == message.sender;
     });
     if (relay == m_relays.end())
@@ -111,8 +111,8 @@ void
 SwimCore::OnAck(const SwimMessage& message)
 {
     const std::vector<uint32_t>& helpers = m_probe.helpers;
-    const bool isAsked = message.sender == m_probe.target ||
-                         std::find(helpers.begin(), helpers.end(), message.sender) != helpers.end();
+    const bool isAsked =
+        message.sender == m_probe.target || std::ranges::contains(helpers, message.sender);
     if (m_probe.stage != Stage::DONE && message.sequence == m_probe.sequence &&
         message.subject == m_probe.target && isAsked)
     {
@@ -121,7 +121,7 @@ SwimCore::OnAck(const SwimMessage& message)
         m_probe.timer = m_probe.periodEnd;
         return;
     }
-    const auto relay = std::find_if(m_relays.begin(), m_relays.end(), [&](const Relay& known) {
+    const auto relay = std::ranges::find_if(m_relays, [&](const Relay& known) {
         return known.sequence == message.sequence && known.target == message.sender;
     });
     if (relay != m_relays.end())

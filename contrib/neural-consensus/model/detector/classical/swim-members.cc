@@ -23,7 +23,7 @@ SwimMembers::SwimMembers(std::vector<uint32_t> ids)
     : m_order(ids.size()),
       m_next(ids.size())
 {
-    std::sort(ids.begin(), ids.end());
+    std::ranges::sort(ids);
     m_members.resize(ids.size());
     for (std::size_t i = 0; i < ids.size(); ++i)
     {
@@ -58,7 +58,7 @@ SwimMembers::GetAll() const
 SwimMember*
 SwimMembers::Next(const SwimRandom& random)
 {
-    if (std::all_of(m_members.begin(), m_members.end(), [](const SwimMember& member) {
+    if (std::ranges::all_of(m_members, [](const SwimMember& member) {
             return member.status == SwimStatus::DEAD;
         }))
     {

@@ -29,8 +29,7 @@ SwimSuspicion::SwimSuspicion(uint32_t from, Nanos start, uint32_t expected, Nano
 bool
 SwimSuspicion::Confirm(uint32_t from)
 {
-    if (GetConfirmations() >= m_expected ||
-        std::find(m_accusers.begin(), m_accusers.end(), from) != m_accusers.end())
+    if (GetConfirmations() >= m_expected || std::ranges::contains(m_accusers, from))
     {
         return false;
     }

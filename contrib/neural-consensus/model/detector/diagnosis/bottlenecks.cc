@@ -43,7 +43,7 @@ std::set<Path>
 PathsBetween(const ClusterView& view, const std::map<uint32_t, bool>& sides, Nanos excess)
 {
     const auto far = static_cast<std::size_t>(
-        std::count_if(sides.begin(), sides.end(), [](const auto& side) { return side.second; }));
+        std::ranges::count_if(sides, [](const auto& side) { return side.second; }));
     if (far < 2 || sides.size() - far < 2)
     {
         return {};
@@ -51,7 +51,7 @@ PathsBetween(const ClusterView& view, const std::map<uint32_t, bool>& sides, Nan
     std::set<Path> between;
     for (const auto& [path, contact] : view.GetContacts().Paths())
     {
-        if (sides.count(path.from) == 0 || sides.count(path.to) == 0)
+        if (!sides.contains(path.from) || !sides.contains(path.to))
         {
             continue;
         }

@@ -202,7 +202,7 @@ Contacts::StandsOutByLoss(Path path, Nanos since) const
             all.push_back(lostOn(each));
         }
     }
-    std::sort(all.begin(), all.end());
+    std::ranges::sort(all);
     return std::max(lostOn(path), lostOn(path.Reversed())) >= 3 * all[(all.size() - 1) / 2];
 }
 

@@ -6,6 +6,8 @@
 #include "removals.h"
 #include "vote-record.h"
 
+#include "ns3/nanoseconds.h"
+
 #include <deque>
 #include <map>
 #include <optional>
@@ -13,8 +15,6 @@
 
 namespace ns3::neural
 {
-
-using Nanos = std::chrono::nanoseconds;
 
 /** Something that a server or its heartbeat monitor has done. */
 struct SignOfLife

@@ -17,8 +17,7 @@ DelayLevel::Take(Nanos time, Nanos delay)
     const auto approach = [](Nanos from, Nanos to, double weight) {
         return from + std::chrono::duration_cast<Nanos>(weight * (to - from));
     };
-    const double seconds =
-        std::chrono::duration<double>(time - std::exchange(m_lastTime, time)).count();
+    const double seconds = InSeconds(time - std::exchange(m_lastTime, time));
     if (m_samples < FIRST_SAMPLES)
     {
         m_mean += (delay - m_mean) / ++m_samples;
@@ -29,7 +28,7 @@ DelayLevel::Take(Nanos time, Nanos delay)
     m_lowest = std::min(m_mean, approach(m_lowest.value_or(m_mean), m_mean, weight));
 }
 
-DelayLevel::Nanos
+Nanos
 DelayLevel::Excess() const
 {
     return m_mean - m_lowest.value_or(m_mean);

@@ -2,7 +2,8 @@
 #ifndef DELAY_LEVEL_H
 #define DELAY_LEVEL_H
 
-#include <chrono>
+#include "ns3/nanoseconds.h"
+
 #include <optional>
 
 namespace ns3::neural
@@ -12,8 +13,6 @@ namespace ns3::neural
 class DelayLevel
 {
   public:
-    using Nanos = std::chrono::nanoseconds;
-
     /** Takes the samples in the order of their times. */
     void Take(Nanos time, Nanos delay);
 

@@ -81,7 +81,7 @@ IncidentBook::Announce(Nanos now, IncidentChange change, Entry& entry)
 bool
 IncidentBook::IsOpen(const Incident& incident) const
 {
-    return m_open.count(incident.number) > 0;
+    return m_open.contains(incident.number);
 }
 
 bool

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "incident.h"
 
+#include "model/codec/format.h"
 #include "model/codec/text-values.h"
 
 #include <algorithm>
 #include <array>
 #include <cmath>
-#include <format>
 #include <map>
 #include <tuple>
 
@@ -27,7 +27,7 @@ ShortList(std::vector<std::string> names)
     }
     const std::size_t all = names.size();
     names.resize(MOST / 2);
-    return codec::Join(names) + " and " + std::to_string(all - names.size()) + " more";
+    return Format("{} and {} more", codec::Join(names), all - names.size());
 }
 
 std::string
@@ -49,7 +49,7 @@ ListLinks(const std::set<Path>& paths)
     std::vector<std::string> names;
     for (const Path path : paths)
     {
-        const bool isOneWay = paths.count(path.Reversed()) == 0;
+        const bool isOneWay = !paths.contains(path.Reversed());
         if (isOneWay || path.from < path.to)
         {
             names.push_back(std::to_string(path.from) + (isOneWay ? ">" : "-") +
@@ -64,7 +64,7 @@ using Servers = std::set<uint32_t>;
 std::string
 DescribeSplit(std::vector<Servers> groups)
 {
-    std::sort(groups.begin(), groups.end(), [](const Servers& a, const Servers& b) {
+    std::ranges::sort(groups, [](const Servers& a, const Servers& b) {
         return a.size() != b.size() ? a.size() < b.size() : a < b;
     });
     if (groups.size() == 2)
@@ -74,7 +74,7 @@ DescribeSplit(std::vector<Servers> groups)
     constexpr std::size_t MOST_GROUPS = 7;
     if (groups.size() > MOST_GROUPS)
     {
-        return "split into " + std::to_string(groups.size()) + " groups";
+        return Format("split into {} groups", groups.size());
     }
     std::string text;
     for (const Servers& group : groups)
@@ -190,7 +190,7 @@ WithUnit(double value, const std::string& unit, int more = 0)
     const int decimals =
         value < NEGLIGIBLE ? 0 : 1 - static_cast<int>(std::floor(std::log10(value)));
     const bool isWhole = more == 0 && value == std::round(value);
-    return std::format("{:.{}f}", value, isWhole ? 0 : std::max(decimals, 0) + more) +
+    return Format("{:.{}f}", value, isWhole ? 0 : std::max(decimals, 0) + more) +
            (unit.empty() ? "" : " " + unit);
 }
 
@@ -264,11 +264,11 @@ Describe(const Explanation& explanation)
     const auto& [name, unit, value, usual, low, high, share, server, observers] = explanation;
     if (name == "silence" && std::isnan(share) && server != 0 && !std::isnan(value))
     {
-        return std::format("{} did not hear {} for {}, usually at most {}",
-                           observers.empty() ? "the others" : ListServers(observers),
-                           server,
-                           WithUnit(value, unit),
-                           WithUnit(high, unit));
+        return Format("{} did not hear {} for {}, usually at most {}",
+                      observers.empty() ? "the others" : ListServers(observers),
+                      server,
+                      WithUnit(value, unit),
+                      WithUnit(high, unit));
     }
     const bool isUnconfirmed = std::isnan(share) && !std::isnan(usual) && !observers.empty();
     const int more = std::isnan(value + usual) ? 0 : DecimalsToDiffer(value, usual);

@@ -29,7 +29,7 @@ Removals::IsRemoved(uint32_t server) const
     return MemberSince(server) == Nanos::max();
 }
 
-Removals::Nanos
+Nanos
 Removals::MemberSince(uint32_t server) const
 {
     const auto own = m_servers.find(server);

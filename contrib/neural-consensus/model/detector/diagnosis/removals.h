@@ -3,6 +3,7 @@
 #define REMOVALS_H
 
 #include "ns3/incident.h"
+#include "ns3/nanoseconds.h"
 
 #include <map>
 #include <vector>
@@ -14,8 +15,6 @@ namespace ns3::neural
 class Removals
 {
   public:
-    using Nanos = std::chrono::nanoseconds;
-
     /**
      * Takes a committed change. Each member reports it, and the first report counts.
      * @param time of the report

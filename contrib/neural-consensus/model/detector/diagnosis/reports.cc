@@ -24,7 +24,7 @@ Reports::TakeStart(Nanos time, uint32_t server)
     m_trends.erase(server);
     for (const auto& [target, byObserver] : m_reports)
     {
-        if (byObserver.count(server) > 0)
+        if (byObserver.contains(server))
         {
             Take(time, {target, server}, NO_FINDING);
         }

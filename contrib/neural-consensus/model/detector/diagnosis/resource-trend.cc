@@ -26,12 +26,6 @@ const std::map<FailureCause, Gauge> GAUGES{{FailureCause::PROCESSOR, {QUOTA_USED
                                            {FailureCause::DISK, {DISK_USED, 0.25}},
                                            {FailureCause::LINK, {LINK_USED, 0.25}}};
 
-double
-SecondsIn(Nanos time)
-{
-    return std::chrono::duration<double>(time).count();
-}
-
 } // namespace
 
 bool
@@ -77,7 +71,7 @@ ResourceTrends::TimeLeft(Nanos now, FailureCause cause) const
         {
             break;
         }
-        oldest = SecondsIn(reading->time - now);
+        oldest = InSeconds(reading->time - now);
         count += 1;
         times += oldest;
         uses += reading->used;

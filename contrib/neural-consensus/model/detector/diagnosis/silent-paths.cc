@@ -53,7 +53,7 @@ UnexplainedSince(const ClusterView& view, Path path)
 bool
 HasRemovedServer(const ClusterView& view, const Cut& cut)
 {
-    return std::any_of(cut.paths.begin(), cut.paths.end(), [&view](const auto& each) {
+    return std::ranges::any_of(cut.paths, [&view](const auto& each) {
         return view.IsRemoved(each.first.from) || view.IsRemoved(each.first.to);
     });
 }
@@ -127,7 +127,7 @@ SilentPaths::FollowHealing(const ClusterView& view, Cut& cut)
             healing = {std::min(healing.start, contact.lastGapEnd),
                        std::max(healing.end, contact.lastGapEnd)};
         }
-        else if (m_unexplained.count(path) > 0)
+        else if (m_unexplained.contains(path))
         {
             cut.isVisible = true;
             remaining += CutsWith(path) == 1 ? 1 : 0;
@@ -183,7 +183,7 @@ SilentPaths::Gather(const ClusterView& view)
         {
             continue;
         }
-        auto cut = std::find_if(m_cuts.begin(), m_cuts.end(), [&, start = since](const Cut& each) {
+        auto cut = std::ranges::find_if(m_cuts, [&, start = since](const Cut& each) {
             return !each.hasEnded && std::chrono::abs(each.span.start - start) <= margin;
         });
         if (cut == m_cuts.end())
@@ -239,10 +239,10 @@ bool
 SilentPaths::JoinsOlderCut(const ClusterView& view, const Cut& cut, bool isolates)
 {
     const Nanos silentSince = SilentSince(cut) - view.GetContacts().SettlingTime() / 2;
-    const auto isShared = [&cut](const auto& path) { return cut.paths.count(path.first) > 0; };
+    const auto isShared = [&cut](const auto& path) { return cut.paths.contains(path.first); };
     const auto older = std::find_if(m_cuts.rbegin(), m_cuts.rend(), [&](const Cut& each) {
         return !each.hasEnded && each.number < cut.number && silentSince <= each.span.start &&
-               (!isolates || std::any_of(each.paths.begin(), each.paths.end(), isShared));
+               (!isolates || std::ranges::any_of(each.paths, isShared));
     });
     if (older != m_cuts.rend())
     {
@@ -254,8 +254,8 @@ SilentPaths::JoinsOlderCut(const ClusterView& view, const Cut& cut, bool isolate
 std::size_t
 SilentPaths::CutsWith(Path path) const
 {
-    return std::count_if(m_cuts.begin(), m_cuts.end(), [path](const Cut& cut) {
-        return !cut.hasEnded && cut.paths.count(path) > 0;
+    return std::ranges::count_if(m_cuts, [path](const Cut& cut) {
+        return !cut.hasEnded && cut.paths.contains(path);
     });
 }
 

@@ -2,7 +2,8 @@
 #ifndef UNFAMILIARITY_H
 #define UNFAMILIARITY_H
 
-#include <chrono>
+#include "ns3/nanoseconds.h"
+
 #include <cstddef>
 #include <vector>
 
@@ -18,8 +19,6 @@ namespace ns3::neural
 class Unfamiliarity
 {
   public:
-    using Nanos = std::chrono::nanoseconds;
-
     /** @param peers that the observer watches */
     explicit Unfamiliarity(std::size_t peers);
 

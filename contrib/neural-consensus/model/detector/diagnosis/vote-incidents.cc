@@ -28,14 +28,14 @@ LacksVotes(const ClusterView& view, Path path, const Contacts::Contact& contact)
 bool
 HasKnownCause(Path path, const std::vector<Incident>& open)
 {
-    return std::any_of(open.begin(), open.end(), [path](const Incident& incident) {
+    return std::ranges::any_of(open, [path](const Incident& incident) {
         if (incident.server == path.from)
         {
             return incident.cause != FailureCause::PROCESSOR &&
                    incident.cause != FailureCause::MEMORY;
         }
         return incident.server == path.to ? incident.cause == FailureCause::LINK
-                                          : incident.paths.count(path) > 0;
+                                          : incident.paths.contains(path);
     });
 }
 
@@ -61,7 +61,7 @@ VoteIncidents::Step(const ClusterView& view, IncidentBook& book)
     for (auto& [id, validator] : m_validators)
     {
         validator.spell.Take(view.Now(),
-                             missed.count(id) > 0 ? std::optional(view.Now()) : std::nullopt);
+                             missed.contains(id) ? std::optional(view.Now()) : std::nullopt);
         Follow(view.Now(), book, id, validator);
     }
 }

@@ -53,7 +53,7 @@ VoteRecord::TakeDecided(Nanos time, uint32_t validator, uint64_t height)
     }
 }
 
-VoteRecord::Nanos
+Nanos
 VoteRecord::LastVoteOn(Path path) const
 {
     const auto found = m_received.find(path);

@@ -3,6 +3,7 @@
 #define VOTE_RECORD_H
 
 #include "ns3/incident.h"
+#include "ns3/nanoseconds.h"
 
 #include <deque>
 #include <map>
@@ -14,7 +15,6 @@ namespace ns3::neural
 class VoteRecord
 {
   public:
-    using Nanos = std::chrono::nanoseconds;
     /** A height, and the place of a vote among those that one validator casts about it. */
     using Step = std::pair<uint64_t, uint32_t>;
 

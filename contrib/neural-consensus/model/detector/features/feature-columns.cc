@@ -14,7 +14,7 @@ namespace
 bool
 Contains(const std::vector<std::string>& names, const std::string& name)
 {
-    return std::find(names.begin(), names.end(), name) != names.end();
+    return std::ranges::contains(names, name);
 }
 
 } // namespace
@@ -27,8 +27,7 @@ ColumnsOf(const std::vector<std::string>& features)
     columns.reserve(features.size());
     for (const std::string& name : features)
     {
-        columns.push_back(
-            static_cast<std::size_t>(std::find(all.begin(), all.end(), name) - all.begin()));
+        columns.push_back(static_cast<std::size_t>(std::ranges::find(all, name) - all.begin()));
     }
     return columns;
 }

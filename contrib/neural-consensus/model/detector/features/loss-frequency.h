@@ -4,8 +4,9 @@
 
 #include "running-statistics.h"
 
+#include "ns3/nanoseconds.h"
+
 #include <algorithm>
-#include <chrono>
 #include <cmath>
 
 namespace ns3::neural
@@ -19,8 +20,6 @@ namespace ns3::neural
 class LossFrequency
 {
   public:
-    using Nanos = std::chrono::nanoseconds;
-
     void NoteGap(Nanos now)
     {
         m_gaps.Add(now);

@@ -11,7 +11,6 @@ namespace ns3::neural
 namespace
 {
 
-using detection::Nanos;
 using Kind = PeerHistory::Kind;
 
 constexpr double LONGEST_SECONDS = 5; //!< bound of every time among the features

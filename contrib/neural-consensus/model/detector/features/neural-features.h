@@ -80,8 +80,6 @@ enum Feature : std::size_t
 class FeatureExtractor
 {
   public:
-    using Nanos = detection::Nanos;
-
     /** @throws std::invalid_argument where a span is out of its range */
     explicit FeatureExtractor(const FeatureSettings& settings = FeatureSettings());
 

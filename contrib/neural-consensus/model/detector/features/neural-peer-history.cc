@@ -9,8 +9,6 @@ namespace ns3::neural
 namespace
 {
 
-using detection::Nanos;
-
 /** @return a - b; wraps round where the peer sends a stamp that no clock shows, instead of
  * overflowing */
 int64_t
@@ -44,7 +42,7 @@ PeerHistory::Start(Nanos now)
     m_start = now;
     m_arrivalCount = 0;
     m_forgotten = 0;
-    std::fill(m_sent.begin(), m_sent.end(), Sent());
+    std::ranges::fill(m_sent, Sent());
     m_buckets.fill(Bucket());
     m_order = detection::HeartbeatOrder();
     m_life = 0;

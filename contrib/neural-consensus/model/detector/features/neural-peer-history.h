@@ -16,10 +16,10 @@ namespace ns3::neural
 /** Spans of time that the features look back on. */
 struct FeatureSettings
 {
-    detection::Nanos interval{std::chrono::milliseconds(100)}; //!< agreed heartbeat period, above 0
-    detection::Nanos tick{std::chrono::milliseconds(100)};     //!< between two rows, above 0
-    detection::Nanos horizon{std::chrono::seconds(1)};         //!< H, at least one interval
-    detection::Nanos baseHorizon{std::chrono::seconds(10)};    //!< for minima, at least `horizon`
+    Nanos interval{std::chrono::milliseconds(100)}; //!< agreed heartbeat period, above 0
+    Nanos tick{std::chrono::milliseconds(100)};     //!< between two rows, above 0
+    Nanos horizon{std::chrono::seconds(1)};         //!< H, at least one interval
+    Nanos baseHorizon{std::chrono::seconds(10)};    //!< for minima, at least `horizon`
 };
 
 /**
@@ -29,8 +29,6 @@ struct FeatureSettings
 class PeerHistory
 {
   public:
-    using Nanos = detection::Nanos;
-
     /** What a message that arrived is. */
     enum class Kind : uint8_t
     {

@@ -56,7 +56,7 @@ Profile
 ParseProfile(const std::string& name)
 {
     const auto& names = ProfileNames();
-    const auto found = std::find(names.begin(), names.end(), name);
+    const auto found = std::ranges::find(names, name);
     if (found == names.end())
     {
         throw std::invalid_argument("profile '" + name + "': expected core, witness or vitals");
@@ -79,10 +79,9 @@ ProfileOf(const std::vector<std::string>& features)
     for (const Profile profile : {Profile::CORE, Profile::WITNESS, Profile::VITALS})
     {
         const std::vector<std::string>& known = FeatureNames(profile);
-        const bool hasAll =
-            std::all_of(features.begin(), features.end(), [&known](const std::string& name) {
-                return std::find(known.begin(), known.end(), name) != known.end();
-            });
+        const bool hasAll = std::ranges::all_of(features, [&known](const std::string& name) {
+            return std::ranges::contains(known, name);
+        });
         if (hasAll)
         {
             return profile;

@@ -20,8 +20,6 @@ namespace ns3::neural
 class PairPast
 {
   public:
-    using Nanos = detection::Nanos;
-
     /** How a heartbeat follows the newest one before it. */
     enum class Step : uint8_t
     {

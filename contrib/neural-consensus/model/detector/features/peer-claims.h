@@ -25,8 +25,6 @@ struct DiskLag
 class PeerClaims
 {
   public:
-    using Nanos = detection::Nanos;
-
     /** @param period of heartbeats */
     explicit PeerClaims(Nanos period)
         : m_period(period)

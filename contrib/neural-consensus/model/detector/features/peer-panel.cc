@@ -12,7 +12,6 @@ namespace ns3::neural
 {
 
 using detection::LogCode;
-using detection::Nanos;
 
 namespace
 {
@@ -53,14 +52,14 @@ ChooseWitnessed(uint32_t self, const std::vector<uint32_t>& watched)
     const std::size_t peers = watched.size();
     const std::size_t count = peers <= MOST_WITNESSES ? peers : WITNESSES_IN_LARGE_CLUSTERS;
     // At even distances around the ring of ids, so that a partition rarely takes all of them.
-    const auto next = static_cast<std::size_t>(
-        std::upper_bound(watched.begin(), watched.end(), self) - watched.begin());
+    const auto next =
+        static_cast<std::size_t>(std::ranges::upper_bound(watched, self) - watched.begin());
     std::vector<std::size_t> chosen;
     for (std::size_t i = 0; i < count; ++i)
     {
         chosen.push_back((next + i * peers / count) % peers);
     }
-    std::sort(chosen.begin(), chosen.end());
+    std::ranges::sort(chosen);
     return chosen;
 }
 
@@ -258,7 +257,7 @@ PeerPanel::Tell(uint32_t to,
     {
         reports.peers.push_back(ReportOn(index, receiver, now, own));
     }
-    const auto place = std::lower_bound(m_witnessed.begin(), m_witnessed.end(), receiver);
+    const auto place = std::ranges::lower_bound(m_witnessed, receiver);
     if (receiver < m_peers.size() && (place == m_witnessed.end() || *place != receiver))
     {
         reports.peers.insert(reports.peers.begin() + (place - m_witnessed.begin()),
@@ -422,7 +421,7 @@ PeerPanel::FillSilences(const Peer& peer, Nanos now, float ownSilence, float* ro
     row[SILENCE_VS_PAIR_LONGEST] = AboveLongest(ownSilence, peer.longest.Get(now));
     // The second longest, so that one liar makes nobody patient.
     row[SILENCE_VS_TOLD_LONGEST] = AboveLongest(ownSilence, reported.Second());
-    const double interval = std::chrono::duration<double>(m_settings.interval).count();
+    const double interval = InSeconds(m_settings.interval);
     const double theirs = (std::exp2(row[WITNESS_SILENCE_LOW]) - 1) * interval;
     row[WITNESS_SILENCE_VS_LONGEST] = row[WITNESSES] > 0 ? AboveLongest(theirs, longest) : 0;
     row[SILENT_TOGETHER] = SilentTogether(peer, now);
@@ -436,7 +435,7 @@ PeerPanel::SilentTogether(const Peer& peer, Nanos now) const
     {
         return 0;
     }
-    const auto together = std::count_if(m_peers.begin(), m_peers.end(), [&](const Peer& other) {
+    const auto together = std::ranges::count_if(m_peers, [&](const Peer& other) {
         return other.lastArrival &&
                std::chrono::abs(*other.lastArrival - *peer.lastArrival) <= 3 * period / 2;
     });
@@ -446,7 +445,7 @@ PeerPanel::SilentTogether(const Peer& peer, Nanos now) const
 std::size_t
 PeerPanel::IndexOf(uint32_t host) const
 {
-    const auto found = std::lower_bound(m_watched.begin(), m_watched.end(), host);
+    const auto found = std::ranges::lower_bound(m_watched, host);
     const bool isWatched = found != m_watched.end() && *found == host;
     return isWatched ? static_cast<std::size_t>(found - m_watched.begin()) : m_watched.size();
 }

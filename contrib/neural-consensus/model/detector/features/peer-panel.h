@@ -38,8 +38,6 @@ namespace ns3::neural
 class PeerPanel
 {
   public:
-    using Nanos = detection::Nanos;
-
     /**
      * @param settings as the FeatureExtractor's
      * @param self this observer

@@ -49,7 +49,7 @@ std::optional<double>
 PeerSymptoms::ShortMedian::Get() const
 {
     auto sorted = m_values;
-    std::sort(sorted.begin(), sorted.end());
+    std::ranges::sort(sorted);
     return m_count > 0 ? std::optional(sorted[sorted.size() / 2]) : std::nullopt;
 }
 

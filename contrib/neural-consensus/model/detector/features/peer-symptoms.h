@@ -23,8 +23,6 @@ namespace ns3::neural
 class PeerSymptoms
 {
   public:
-    using Nanos = detection::Nanos;
-
     /** What is measured. The last four are in the order of VitalSigns::left. */
     enum Measure : uint8_t
     {

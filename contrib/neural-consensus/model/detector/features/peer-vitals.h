@@ -5,6 +5,8 @@
 #include "model/detector/classical/witness-report.h"
 #include "running-statistics.h"
 
+#include "ns3/nanoseconds.h"
+
 #include <array>
 #include <chrono>
 #include <optional>
@@ -16,8 +18,6 @@ namespace ns3::neural
 class PeerVitals
 {
   public:
-    using Nanos = std::chrono::nanoseconds;
-
     void Take(const detection::VitalSigns& signs);
 
     /** A tick: once a second what it told last becomes part of what is usual. */

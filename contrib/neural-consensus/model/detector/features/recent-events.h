@@ -5,9 +5,10 @@
 #include "panel-columns.h"
 #include "panel-scales.h"
 
+#include "ns3/nanoseconds.h"
+
 #include <algorithm>
 #include <array>
-#include <chrono>
 #include <optional>
 
 namespace ns3::neural
@@ -17,8 +18,6 @@ namespace ns3::neural
 class RecentEvents
 {
   public:
-    using Nanos = std::chrono::nanoseconds;
-
     /** Notes that the event of a column has happened. */
     void Note(PanelColumn column, Nanos now)
     {

@@ -4,6 +4,8 @@
 #include "histogram-bins.h"
 #include "model/detector/classical/sliding-maximum.h"
 
+#include "ns3/nanoseconds.h"
+
 #include <algorithm>
 #include <chrono>
 #include <cmath>
@@ -119,8 +121,6 @@ class RunningMedian
 class RecentSurprise
 {
   public:
-    using Nanos = std::chrono::nanoseconds;
-
     /** @param memory of what is usual, in values */
     explicit RecentSurprise(double memory)
         : m_usual(memory),
@@ -138,7 +138,7 @@ class RecentSurprise
         const double surprise = -std::log(m_usual.ShareFrom(seconds));
         m_usual.Add(seconds);
         m_worst.Add(now, static_cast<float>(surprise));
-        const double kept = std::exp(-std::chrono::duration<double>(now - m_at).count() / FADING);
+        const double kept = std::exp(-InSeconds(now - m_at) / FADING);
         m_sum = kept * m_sum + surprise;
         m_count = kept * m_count + 1;
         m_at = now;
@@ -171,8 +171,6 @@ class RecentSurprise
 class FadingCount
 {
   public:
-    using Nanos = std::chrono::nanoseconds;
-
     void Add(Nanos now)
     {
         m_count = Get(now) + 1;

@@ -11,7 +11,6 @@ namespace ns3::neural
 {
 
 using detection::LogCode;
-using detection::Nanos;
 
 namespace
 {
@@ -74,8 +73,7 @@ Testimonies::Take(const detection::PeerArrival& heartbeat, const detection::Witn
     // is shorter than the time since the report before tells of a new message.
     constexpr double INEXACTNESS = 1.025;
     const double ago = LogCode::Decode(report.heard, MILLISECOND);
-    const double since =
-        std::chrono::duration<double>(heartbeat.peerClock - testimony.told).count();
+    const double since = InSeconds(heartbeat.peerClock - testimony.told);
     if (!testimony.heard || ago * INEXACTNESS < since)
     {
         testimony.heard = heartbeat.arrived - SpanOf(ago);
@@ -87,7 +85,7 @@ Testimonies::Take(const detection::PeerArrival& heartbeat, const detection::Witn
 std::ptrdiff_t
 Testimonies::PlaceOf(uint32_t witness) const
 {
-    return std::lower_bound(m_witnesses.begin(), m_witnesses.end(), witness) - m_witnesses.begin();
+    return std::ranges::lower_bound(m_witnesses, witness) - m_witnesses.begin();
 }
 
 const Testimony*

@@ -21,8 +21,6 @@ constexpr std::size_t MOST_WITNESSES = 8;
 /** What a witness, a third server, said last of a server. */
 struct Testimony
 {
-    using Nanos = detection::Nanos;
-
     /** @return how long ago it is by now what the report gave as so long ago */
     Nanos Since(Nanos now, uint8_t code) const;
 
@@ -44,8 +42,6 @@ struct Testimony
 class Testimonies
 {
   public:
-    using Nanos = detection::Nanos;
-
     /** @param period of heartbeats */
     explicit Testimonies(Nanos period)
         : m_period(period)

@@ -11,8 +11,6 @@ namespace ns3::forecast
 namespace
 {
 
-using detection::Nanos;
-
 constexpr Nanos COUNTS_MEMORY = std::chrono::hours(6);
 constexpr Nanos COUNTS_STEP = std::chrono::minutes(1);
 
@@ -32,7 +30,7 @@ constexpr double PLANNED = 0.85;
 
 FalsePositiveCost::FalsePositiveCost(double target, Nanos period)
     : m_period(period),
-      m_allowed(PLANNED * target * std::chrono::duration<double>(period).count() / 3600)
+      m_allowed(PLANNED * target * InSeconds(period) / 3600)
 {
 }
 

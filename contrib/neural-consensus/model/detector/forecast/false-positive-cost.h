@@ -21,8 +21,6 @@ namespace ns3::forecast
 class FalsePositiveCost
 {
   public:
-    using Nanos = detection::Nanos;
-
     /** Age from which a path is no longer young. */
     static constexpr std::chrono::minutes YOUTH{10};
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "lateness-network.h"
 
+#include "model/codec/format.h"
 #include "model/codec/quick-exp.h"
 #include "model/codec/wide-vectors.h"
 
@@ -47,9 +48,7 @@ template <std::size_t COUNT>
 void
 Squash(std::array<float, COUNT>& values)
 {
-    std::transform(values.begin(), values.end(), values.begin(), [](float x) {
-        return codec::QuickTanh(x);
-    });
+    std::ranges::transform(values, values.begin(), [](float x) { return codec::QuickTanh(x); });
 }
 
 NC_WIDE_VECTORS void
@@ -85,11 +84,11 @@ LatenessNetwork::Shaped(const std::vector<float>& flat)
 {
     if (flat.size() != SIZE)
     {
-        throw std::invalid_argument("forecast: expected " + std::to_string(SIZE) + " weights");
+        throw std::invalid_argument(Format("forecast: expected {} weights", SIZE));
     }
     Weights weights{};
     std::memcpy(&weights, flat.data(), sizeof weights);
-    if (std::any_of(weights.scale.begin(), weights.scale.end(), [](float x) { return !(x > 0); }))
+    if (std::ranges::any_of(weights.scale, [](float x) { return !(x > 0); }))
     {
         throw std::invalid_argument("forecast: expected scales above 0");
     }
@@ -103,7 +102,7 @@ LatenessNetwork::Widened(const std::vector<float>& flat, std::size_t inputs, std
         inputs * (2 + units + OUTPUTS) + units + (units + 1) * (units + OUTPUTS);
     if (flat.size() != size)
     {
-        throw std::invalid_argument("forecast: expected " + std::to_string(size) + " weights");
+        throw std::invalid_argument(Format("forecast: expected {} weights", size));
     }
     Weights wide{};
     wide.scale.fill(1);
@@ -144,7 +143,7 @@ LatenessNetwork::Forecast(const Inputs& inputs) const
     Trace trace;
     Run(inputs, trace);
     LatenessDistribution<double>::Parameters raw{};
-    std::copy(trace.outputs.begin(), trace.outputs.end(), raw.begin());
+    std::ranges::copy(trace.outputs, raw.begin());
     return LatenessDistribution<double>(raw);
 }
 

@@ -3,6 +3,7 @@
 
 #include "model/codec/quick-exp.h"
 
+#include <algorithm>
 #include <chrono>
 
 namespace ns3::forecast
@@ -45,7 +46,7 @@ LatenessRecord::Fade(Nanos now)
                   ? Bin{}
                   : Bin{bin.count * kept, bin.logs * kept, bin.unrest * kept};
     };
-    std::for_each(m_bins.begin(), m_bins.end(), fade);
+    std::ranges::for_each(m_bins, fade);
     fade(m_all);
     m_faded = now;
 }

@@ -184,7 +184,7 @@ PathRecord::TroubleAt(Nanos now) const
     if (m_any && silence < std::chrono::minutes(10))
     {
         const auto& tail = m_record.GetTail().lateness;
-        std::copy(tail.begin(), tail.end(), trouble.begin());
+        std::ranges::copy(tail, trouble.begin());
     }
     for (std::size_t i = 0; m_any && i < 2; ++i)
     {

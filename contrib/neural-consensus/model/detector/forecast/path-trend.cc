@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "path-trend.h"
 
+#include <algorithm>
 #include <chrono>
 #include <cmath>
 
@@ -46,13 +47,13 @@ PathTrend::Add(float delay, float silence)
 float
 PathTrend::LastingDelay() const
 {
-    return *std::min_element(m_delays.begin(), m_delays.end());
+    return *std::ranges::min_element(m_delays);
 }
 
 float
 PathTrend::Unrest() const
 {
-    return Log(std::max(*std::max_element(m_delays.begin(), m_delays.end()), m_missed[0]));
+    return Log(std::max(*std::ranges::max_element(m_delays), m_missed[0]));
 }
 
 std::array<float, PathTrend::INPUTS>

@@ -15,8 +15,6 @@
 namespace ns3::forecast
 {
 
-using detection::Nanos;
-
 /** Lateness and delay below so many periods are all the same. */
 constexpr float LEAST_LATENESS = 1e-3F;
 

@@ -26,8 +26,7 @@ RareSilences::Recall(const StallRecord::Stall& stall, bool losesHeartbeats)
     const auto differs = [&stall](const StallRecord::Stall& other) {
         return other.lateness > ALIKE * stall.lateness || stall.lateness > ALIKE * other.lateness;
     };
-    if (m_stalls.end() - m_stalls.begin() -
-            std::count_if(m_stalls.begin(), m_stalls.end(), differs) <
+    if (m_stalls.end() - m_stalls.begin() - std::ranges::count_if(m_stalls, differs) <
         (losesHeartbeats ? 3 : 1))
     {
         m_stalls.push_back(stall);

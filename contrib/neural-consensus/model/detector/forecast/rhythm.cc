@@ -3,6 +3,8 @@
 
 #include "model/codec/quick-exp.h"
 
+#include <algorithm>
+
 namespace ns3::forecast
 {
 
@@ -61,7 +63,7 @@ Rhythm::Fade(Nanos now)
     }
     const float kept = codec::QuickExp(-Ratio(now - m_faded, MEMORY));
     const auto fade = [kept](float& count) { count = count < FORGOTTEN ? 0 : count * kept; };
-    std::for_each(m_pairs.begin(), m_pairs.end(), fade);
+    std::ranges::for_each(m_pairs, fade);
     fade(m_allPairs);
     fade(m_mostPairs);
     fade(m_silences);

@@ -3,6 +3,7 @@
 
 #include "model/codec/quick-exp.h"
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -42,7 +43,7 @@ RoundTripRecord::Add(uint64_t sequence, Nanos roundTrip)
     if (m_total >= MOST_REPLIES)
     {
         const auto halve = [](float& count) { count = count < 0.25F ? 0 : count / 2; };
-        std::for_each(m_counts.begin(), m_counts.end(), halve);
+        std::ranges::for_each(m_counts, halve);
         halve(m_lost);
         halve(m_total);
     }

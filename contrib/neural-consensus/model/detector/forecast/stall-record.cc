@@ -70,7 +70,7 @@ void
 StallRecord::Add(const Stall& stall, float least)
 {
     const auto isLater = [&stall](const Stall& other) { return other.due > stall.due; };
-    m_stalls.insert(std::partition_point(m_stalls.begin(), m_stalls.end(), isLater), stall);
+    m_stalls.insert(std::ranges::partition_point(m_stalls, isLater), stall);
     const auto isShort = [least](const Stall& each) { return each.lateness < least; };
     std::erase_if(m_stalls, isShort);
     m_stalls.resize(std::min(m_stalls.size(), KEPT));
@@ -121,7 +121,7 @@ StallRecord::Summarise()
         }
     }
     all = std::max(all, 1.0F);
-    std::for_each(m_weights.begin(), m_weights.end(), [all](float& each) { each /= all; });
+    std::ranges::for_each(m_weights, [all](float& each) { each /= all; });
     m_lateness /= all;
     m_collections /= all;
     m_variation = changes / pairs;

@@ -62,7 +62,7 @@ TermsAmong(std::size_t observers)
 std::vector<uint32_t>
 ReportedBy(uint32_t self, std::vector<uint32_t> peers)
 {
-    std::rotate(peers.begin(), std::upper_bound(peers.begin(), peers.end(), self), peers.end());
+    std::rotate(peers.begin(), std::ranges::upper_bound(peers, self), peers.end());
     peers.resize(std::min(peers.size(), MOST_REPORTED));
     return peers;
 }
@@ -90,7 +90,7 @@ SuspicionCore::Watch(uint32_t id, Nanos now)
         EvidenceThreshold({target * SHARE_TOGETHER, m_config.period, m_terms, m_leastSurprise}),
         RoundTripRecord(),
         LongestWait(m_config.period),
-        std::count(m_reported.begin(), m_reported.end(), id) > 0};
+        std::ranges::contains(m_reported, id)};
     Peer& peer = m_peers.try_emplace(id, fresh).first->second;
     peer.state = State();
     peer.state.deadline = FirstDeadline(now);
@@ -197,7 +197,7 @@ SuspicionCore::OnDoubt(uint32_t observer, const Doubt& doubt, Nanos now)
         return false;
     }
     const auto isOfObserver = [observer](const Hearsay& each) { return each.observer == observer; };
-    auto known = std::find_if(state.hearsay.begin(), state.hearsay.end(), isOfObserver);
+    auto known = std::ranges::find_if(state.hearsay, isOfObserver);
     if (known == state.hearsay.end())
     {
         known = state.hearsay.insert(known, {observer, {doubt.peer, 0, doubt.lastSent}});
@@ -379,9 +379,8 @@ SuspicionCore::AddUp(Peer& peer, Nanos now) const
     }
     const bool isOfMinority =
         state.wasHeard && state.own.surprise == 0 && 2 * surprises.size() <= m_reported.size();
-    const int strongest =
-        std::exchange(*std::max_element(surprises.begin(), surprises.end()), state.own.surprise);
-    std::sort(surprises.begin(), surprises.end(), std::greater<>());
+    const int strongest = std::exchange(*std::ranges::max_element(surprises), state.own.surprise);
+    std::ranges::sort(surprises, std::greater<>());
     surprises.resize(std::min(surprises.size(), m_terms - 1));
     return {strongest,
             std::accumulate(surprises.begin(), surprises.end(), 0),

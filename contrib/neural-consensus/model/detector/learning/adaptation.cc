@@ -26,7 +26,7 @@ Known
 ParseKnown(const std::string& name)
 {
     const auto& names = KnownNames();
-    const auto found = std::find(names.begin(), names.end(), name);
+    const auto found = std::ranges::find(names, name);
     if (found == names.end())
     {
         throw std::invalid_argument("known is '" + name + "': expected nothing, healthy or labels");
@@ -71,7 +71,7 @@ KeepEpisodes(TrainingData& data, std::size_t most, uint64_t seed)
         order.resize(std::min(order.size(), most));
         kept.insert(order.begin(), order.end());
     }
-    const auto isLeftOut = [&](uint32_t index) { return kept.count(episodes[index]) == 0; };
+    const auto isLeftOut = [&](uint32_t index) { return !kept.contains(episodes[index]); };
     for (std::vector<uint32_t>* side : {&data.training, &data.validation})
     {
         std::erase_if(*side, isLeftOut);

@@ -117,7 +117,7 @@ HistoriesOf(const TrainingData& data,
                  windows[i].label,
                  weights[i],
                  !hasResources || IsRunningOut({row, row + data.dataset->FeatureCount()}),
-                 liars.count({windows[i].run, windows[i].target}) == 0});
+                 !liars.contains({windows[i].run, windows[i].target})});
         }
     }
     return histories;

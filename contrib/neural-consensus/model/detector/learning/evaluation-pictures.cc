@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "evaluation-pictures.h"
 
-#include <format>
+#include "model/codec/format.h"
+
 #include <ostream>
 
 namespace ns3::neural
@@ -31,12 +32,12 @@ PlotY(double share)
 std::string
 SvgText(double x, double y, std::string_view text, std::string_view attributes = "")
 {
-    return std::format(R"(<text x="{:.1f}" y="{:.1f}" {}>{}</text>)"
-                       "\n",
-                       x,
-                       y,
-                       attributes,
-                       text);
+    return Format(R"(<text x="{:.1f}" y="{:.1f}" {}>{}</text>)"
+                  "\n",
+                  x,
+                  y,
+                  attributes,
+                  text);
 }
 
 constexpr const char* ALIGNED_RIGHT = R"(text-anchor="end")";
@@ -66,22 +67,18 @@ DrawCurve(std::ostream& out,
         {
             const double x = PlotX(confidence / weight);
             const double y = PlotY(right / weight);
-            points += std::format("{:.1f},{:.1f} ", x, y);
-            out << std::format(R"(<circle cx="{:.1f}" cy="{:.1f}" r="3.5" fill="{}">)",
-                               x,
-                               y,
-                               colour)
-                << std::format("<title>{:.0f} moments</title></circle>\n", weight);
+            points += Format("{:.1f},{:.1f} ", x, y);
+            out << Format(R"(<circle cx="{:.1f}" cy="{:.1f}" r="3.5" fill="{}">)", x, y, colour)
+                << Format("<title>{:.0f} moments</title></circle>\n", weight);
         }
     }
     const auto error = answers.CalibrationError();
-    out << std::format(R"(<polyline points="{}" fill="none" stroke="{}"/>)", points, colour) << '\n'
-        << SvgText(PlotX(0.03),
-                   PlotY(0.95 - 0.045 * row),
-                   std::format("{}: {}",
-                               name,
-                               error ? std::format("calibration error {:.3f}", *error) : "none"),
-                   std::format(R"(text-anchor="start" fill="{}")", colour));
+    out << Format(R"(<polyline points="{}" fill="none" stroke="{}"/>)", points, colour) << '\n'
+        << SvgText(
+               PlotX(0.03),
+               PlotY(0.95 - 0.045 * row),
+               Format("{}: {}", name, error ? Format("calibration error {:.3f}", *error) : "none"),
+               Format(R"(text-anchor="start" fill="{}")", colour));
 }
 
 } // namespace
@@ -99,23 +96,23 @@ DrawConfusionMatrix(const Evaluation& evaluation, std::ostream& out)
         const double y = PlotY(1 - middle);
         const double support = matrix.Support(truth);
         out << SvgText(PlotX(0) - 8, y - 3, FailureClassNames()[row], ALIGNED_RIGHT)
-            << SvgText(PlotX(0) - 8, y + 12, std::format("n = {:.0f}", support), ALIGNED_RIGHT)
+            << SvgText(PlotX(0) - 8, y + 12, Format("n = {:.0f}", support), ALIGNED_RIGHT)
             << SvgText(PlotX(middle), PlotY(0) + 18, FailureClassNames()[row]);
         for (std::size_t column = 0; column < CLASS_COUNT && support > 0; ++column)
         {
             const double share = matrix.Count(truth, static_cast<FailureClass>(column)) / support;
             const double x = PlotX((static_cast<double>(column) + 0.5) * CELL);
             const double side = CELL * PLOT_SIDE - 2;
-            out << std::format(R"(<rect x="{:.1f}" y="{:.1f}" width="{:.1f}" height="{:.1f}" )"
-                               R"(fill="#00568a" fill-opacity="{:.2f}"/>)",
-                               x - side / 2,
-                               y - side / 2,
-                               side,
-                               side,
-                               0.04 + 0.96 * share)
+            out << Format(R"(<rect x="{:.1f}" y="{:.1f}" width="{:.1f}" height="{:.1f}" )"
+                          R"(fill="#00568a" fill-opacity="{:.2f}"/>)",
+                          x - side / 2,
+                          y - side / 2,
+                          side,
+                          side,
+                          0.04 + 0.96 * share)
                 << SvgText(x,
                            y + 4,
-                           std::format("{:.1f}", 100 * share),
+                           Format("{:.1f}", 100 * share),
                            share > 0.5 ? R"(fill="white")" : "");
         }
     }
@@ -131,21 +128,21 @@ DrawReliability(const Evaluation& evaluation, std::ostream& out)
                  "share of moments at which that class is right");
     for (const double share : {0.0, 0.2, 0.4, 0.6, 0.8, 1.0})
     {
-        out << std::format(R"(<path d="M{0} {2}H{1}M{3} {4}V{5}" stroke="#e0e0e0"/>)",
-                           PlotX(0),
-                           PlotX(1),
-                           PlotY(share),
-                           PlotX(share),
-                           PlotY(0),
-                           PlotY(1))
-            << SvgText(PlotX(share), PlotY(0) + 18, std::format("{}", share))
-            << SvgText(PlotX(0) - 8, PlotY(share) + 4, std::format("{}", share), ALIGNED_RIGHT);
+        out << Format(R"(<path d="M{0} {2}H{1}M{3} {4}V{5}" stroke="#e0e0e0"/>)",
+                      PlotX(0),
+                      PlotX(1),
+                      PlotY(share),
+                      PlotX(share),
+                      PlotY(0),
+                      PlotY(1))
+            << SvgText(PlotX(share), PlotY(0) + 18, Format("{}", share))
+            << SvgText(PlotX(0) - 8, PlotY(share) + 4, Format("{}", share), ALIGNED_RIGHT);
     }
-    out << std::format(R"(<path d="M{} {}L{} {}" stroke="grey" stroke-dasharray="4"/>)",
-                       PlotX(0),
-                       PlotY(0),
-                       PlotX(1),
-                       PlotY(1));
+    out << Format(R"(<path d="M{} {}L{} {}" stroke="grey" stroke-dasharray="4"/>)",
+                  PlotX(0),
+                  PlotY(0),
+                  PlotX(1),
+                  PlotY(1));
     DrawCurve(out, evaluation.ofAll, "all moments", "#00568a", 0);
     DrawCurve(out, evaluation.ofFailures, "where a failure is likeliest", "#c2410c", 1);
     out << "</svg>\n";

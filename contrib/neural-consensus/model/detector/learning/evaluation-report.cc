@@ -1,10 +1,13 @@
 #include "evaluation-report.h"
 
+#include "model/codec/format.h"
+
+#include "ns3/nanoseconds.h"
+
 #include <cmath>
 #include <iomanip>
 #include <nlohmann/json.hpp>
 #include <ostream>
-#include <sstream>
 #include <string>
 
 namespace ns3::neural
@@ -26,9 +29,7 @@ Decimal(const std::optional<double>& value, int decimals, const char* undefined)
     {
         return undefined;
     }
-    std::ostringstream text;
-    text << std::fixed << std::setprecision(decimals) << *value;
-    return text.str();
+    return Format("{:.{}f}", *value, decimals);
 }
 
 std::string
@@ -196,9 +197,7 @@ void
 WriteEvaluationJson(const Evaluation& evaluation, std::ostream& out)
 {
     const EvaluationOptions& options = evaluation.options;
-    const auto seconds = [](std::chrono::nanoseconds span) {
-        return std::chrono::duration<double>(span).count();
-    };
+    const auto seconds = [](std::chrono::nanoseconds span) { return InSeconds(span); };
     Json document = {
         {"classes", FailureClassNames()},
         {"runs", evaluation.runs},

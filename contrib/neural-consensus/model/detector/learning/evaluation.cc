@@ -46,7 +46,7 @@ Bootstrap(const RunMatrices& runs,
         }
         values.push_back((sum.*score)());
     }
-    std::sort(values.begin(), values.end());
+    std::ranges::sort(values);
     const auto at = [&values](double share) {
         const double place = share * static_cast<double>(values.size() - 1);
         return values[static_cast<std::size_t>(std::lround(place))];
@@ -134,7 +134,7 @@ EvaluatePart(const std::vector<LabelledWindow>& windows,
     {
         if (episode.any)
         {
-            const auto most = std::max_element(episode.counts.begin(), episode.counts.end());
+            const auto most = std::ranges::max_element(episode.counts);
             byEpisode[episode.run].Add(episode.truth,
                                        static_cast<FailureClass>(most - episode.counts.begin()));
         }
@@ -252,7 +252,7 @@ AssignEpisodes(const std::vector<LabelledWindow>& windows, const EpisodeRules& r
     };
     std::vector<uint32_t> order(windows.size());
     std::iota(order.begin(), order.end(), 0U);
-    std::stable_sort(order.begin(), order.end(), [&](uint32_t a, uint32_t b) {
+    std::ranges::stable_sort(order, [&](uint32_t a, uint32_t b) {
         return std::make_tuple(stretchOf(windows[a]), windows[a].time) <
                std::make_tuple(stretchOf(windows[b]), windows[b].time);
     });
@@ -315,7 +315,7 @@ Evaluate(const std::vector<LabelledWindow>& windows,
             runs.push_back(window.run);
         }
     }
-    std::sort(runs.begin(), runs.end());
+    std::ranges::sort(runs);
     evaluation.runs =
         static_cast<std::size_t>(std::unique(runs.begin(), runs.end()) - runs.begin());
     return evaluation;

@@ -22,11 +22,11 @@ Keep(const Sample& sample, std::size_t most, std::vector<Sample>& heap)
 {
     if (heap.size() == most)
     {
-        std::pop_heap(heap.begin(), heap.end(), IsLater);
+        std::ranges::pop_heap(heap, IsLater);
         heap.pop_back();
     }
     heap.push_back(sample);
-    std::push_heap(heap.begin(), heap.end(), IsLater);
+    std::ranges::push_heap(heap, IsLater);
 }
 
 } // namespace
@@ -65,9 +65,9 @@ ForecastSamples::Finish()
 {
     for (std::vector<Sample>& part : m_latest)
     {
-        std::stable_sort(part.begin(), part.end(), IsLater);
+        std::ranges::stable_sort(part, IsLater);
     }
-    std::stable_sort(m_some.begin(), m_some.end(), IsLater);
+    std::ranges::stable_sort(m_some, IsLater);
     m_some.shrink_to_fit();
 }
 

@@ -1,3 +1,4 @@
+#include "model/codec/format.h"
 #include "model/codec/text-values.h"
 #include "model/detector/features/feature-columns.h"
 #include "neural-corpus.h"
@@ -40,7 +41,7 @@ ReadHead(const Hdf5File& file)
     run.family = file.Text("family");
     run.split = file.Text("split");
     run.seed = file.Number("seed", std::numeric_limits<int64_t>::max());
-    run.name = run.family + "-" + std::to_string(run.seed);
+    run.name = Format("{}-{}", run.family, run.seed);
     run.servers = static_cast<uint32_t>(file.Number("servers", MAX_SERVERS));
     return run;
 }
@@ -91,8 +92,7 @@ InRange(const Hdf5File& file, const char* what, int64_t value, int64_t low, int6
 {
     if (value < low || value > high)
     {
-        file.Fail(std::string("rows/") + what + " from " + std::to_string(low) + " to " +
-                  std::to_string(high) + ", not " + std::to_string(value));
+        file.Fail(Format("rows/{} from {} to {}, not {}", what, low, high, value));
     }
     return value;
 }
@@ -144,19 +144,18 @@ CheckRow(const Hdf5File& file, const CorpusRun& run, std::size_t i, std::size_t 
     const CorpusRow& row = run.rows[i];
     if (run.hasOracle && row.label && !row.oracle)
     {
-        file.Fail("a class in row " + std::to_string(i) +
-                  " of rows/oracle_class, as it has a label");
+        file.Fail(Format("a class in row {} of rows/oracle_class, as it has a label", i));
     }
     if (!(row.crashChance >= 0 && row.crashChance <= 1))
     {
-        file.Fail("a chance from 0 to 1 in row " + std::to_string(i) + " of rows/oracle_p_crash");
+        file.Fail(Format("a chance from 0 to 1 in row {} of rows/oracle_p_crash", i));
     }
     const bool isFinite = std::all_of(row.features, row.features + width, [](float feature) {
         return std::isfinite(feature);
     });
     if (!isFinite)
     {
-        file.Fail("finite numbers in row " + std::to_string(i) + " of rows/features");
+        file.Fail(Format("finite numbers in row {} of rows/features", i));
     }
     if (!(row.weight >= 0 && std::isfinite(row.weight)) || (row.weight > 0 && !row.label))
     {
@@ -166,8 +165,7 @@ CheckRow(const Hdf5File& file, const CorpusRun& run, std::size_t i, std::size_t 
     const auto key = [](const CorpusRow& r) { return std::tie(r.observer, r.target, r.time); };
     if (i > 0 && !(key(run.rows[i - 1]) < key(row)))
     {
-        file.Fail("rows ordered by observer, target and time, each once; row " + std::to_string(i) +
-                  " is not");
+        file.Fail(Format("rows ordered by observer, target and time, each once; row {} is not", i));
     }
 }
 
@@ -299,7 +297,7 @@ FindCorpusShards(const std::string& path)
             shards.push_back(entry.path().string());
         }
     }
-    std::sort(shards.begin(), shards.end());
+    std::ranges::sort(shards);
     return shards;
 }
 

@@ -1,5 +1,7 @@
 #include "neural-hdf5-file.h"
 
+#include "model/codec/format.h"
+
 #include <stdexcept>
 #include <utility>
 
@@ -110,8 +112,7 @@ Hdf5File::Number(const char* attribute, uint64_t most) const
         H5Sget_simple_extent_npoints(space) != 1 || H5Aread(opened, H5T_NATIVE_INT64, &value) < 0 ||
         value < 0 || static_cast<uint64_t>(value) > most)
     {
-        Fail(std::string("a number from 0 to ") + std::to_string(most) + " in the attribute " +
-             attribute);
+        Fail(Format("a number from 0 to {} in the attribute {}", most, attribute));
     }
     return static_cast<uint64_t>(value);
 }
@@ -135,8 +136,7 @@ Hdf5File::Length(const char* name, std::size_t most) const
     }
     if (length > most)
     {
-        Fail("at most " + std::to_string(most) + " rows in " + name + ", not " +
-             std::to_string(length));
+        Fail(Format("at most {} rows in {}, not {}", most, name, length));
     }
     return static_cast<std::size_t>(length);
 }
@@ -157,8 +157,7 @@ Hdf5File::OpenColumn(const char* name, std::size_t rows, std::size_t columns) co
         {
             H5Dclose(dataset);
         }
-        Fail(std::string(name) + " of " + std::to_string(rows) + " x " + std::to_string(columns) +
-             " numbers");
+        Fail(Format("{} of {} x {} numbers", name, rows, columns));
     }
     return {dataset, H5Dclose};
 }
@@ -227,9 +226,9 @@ Hdf5File::Enumeration(const char* name, std::size_t rows) const
     ReadInto(dataset, name, type, result.codes.data());
     for (const int16_t code : result.codes)
     {
-        if (result.names.count(code) == 0)
+        if (!result.names.contains(code))
         {
-            Fail(std::string("a name for the code ") + std::to_string(code) + " in " + name);
+            Fail(Format("a name for the code {} in {}", code, name));
         }
     }
     return result;

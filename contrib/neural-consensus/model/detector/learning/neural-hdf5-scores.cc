@@ -98,7 +98,7 @@ class ScoreTable
     {
         std::vector<decltype(valueOf(std::size_t{}))> values;
         values.reserve(m_rows.size());
-        std::transform(m_rows.begin(), m_rows.end(), std::back_inserter(values), valueOf);
+        std::ranges::transform(m_rows, std::back_inserter(values), valueOf);
         constexpr hsize_t CHUNK = 1 << 16;
         const hsize_t extent[2] = {m_rows.size(), width};
         const hsize_t chunk[2] = {std::clamp<hsize_t>(m_rows.size(), 1, CHUNK), 1};

@@ -98,9 +98,7 @@ TrainingCourse::WriteTruth(const LabelledWindow* window, float* truth)
     }
     const auto chances = TruthOf(*window);
     const float weight = window->weight * window->emphasis;
-    std::transform(chances.begin(), chances.end(), truth, [weight](float chance) {
-        return chance * weight;
-    });
+    std::ranges::transform(chances, truth, [weight](float chance) { return chance * weight; });
     if (window->cause != FailureCause::NONE)
     {
         truth[CLASS_COUNT + static_cast<std::size_t>(window->cause) - 1] = CAUSE_WEIGHT * weight;

@@ -151,7 +151,7 @@ DrawValidation(const TrainingConfig& config, const TrainingData& data)
                           false,
                           config.seed ^ VALIDATION_STREAM);
     std::vector<uint32_t> windows = sampler.NextEpoch();
-    std::sort(windows.begin(), windows.end());
+    std::ranges::sort(windows);
     return windows;
 }
 

@@ -7,7 +7,6 @@
 
 #include <algorithm>
 #include <array>
-#include <chrono>
 #include <cmath>
 #include <functional>
 #include <optional>
@@ -233,9 +232,8 @@ class Path
             m_slower = spells.slower * (m_network.queue + 0.003);
             at = end + m_draws.Exponential(spells.gap);
         }
-        std::stable_sort(m_stalls.begin(), m_stalls.end(), [](const Stall& a, const Stall& b) {
-            return a.from < b.from;
-        });
+        std::ranges::stable_sort(m_stalls,
+                                 [](const Stall& a, const Stall& b) { return a.from < b.from; });
     }
 
     void ChangeRoute(double now)
@@ -280,12 +278,6 @@ class Path
     double m_slower{0}; //!< mean extra delay in stalls that hold no packet back
     double m_latest{0}; //!< arrival
 };
-
-double
-InSeconds(Nanos time)
-{
-    return std::chrono::duration<double>(time).count();
-}
 
 /** The host of a peer. */
 struct Sender

@@ -48,9 +48,8 @@ RowLanes::RowLanes(const WindowDataset& dataset,
     }
     else
     {
-        std::stable_sort(m_pairs.begin(), m_pairs.end(), [](const Pair& a, const Pair& b) {
-            return a.rows > b.rows;
-        });
+        std::ranges::stable_sort(m_pairs,
+                                 [](const Pair& a, const Pair& b) { return a.rows > b.rows; });
     }
 }
 

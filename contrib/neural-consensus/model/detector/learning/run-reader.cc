@@ -1,6 +1,7 @@
 #include "run-reader.h"
 
 #include "model/codec/csv-table.h"
+#include "model/codec/format.h"
 #include "model/detector/features/feature-columns.h"
 
 #include <algorithm>
@@ -238,8 +239,8 @@ ReadRows(const std::string& folder, std::size_t maxRows, bool labelled, CorpusRu
         }
         if (run.rows.size() >= maxRows)
         {
-            throw std::runtime_error(table.Where() + ": expected at most " +
-                                     std::to_string(maxRows) + " rows");
+            throw std::runtime_error(
+                Format("{}: expected at most {} rows", table.Where(), maxRows));
         }
         run.rows.push_back(row);
     }
@@ -285,7 +286,7 @@ ReadOracle(const std::string& path, std::vector<CorpusRow>& rows)
 uint16_t
 PlaceOf(const std::string& name, std::vector<std::string>& names)
 {
-    const auto place = std::find(names.begin(), names.end(), name) - names.begin();
+    const auto place = std::ranges::find(names, name) - names.begin();
     if (static_cast<std::size_t>(place) == names.size())
     {
         names.push_back(name);
@@ -339,7 +340,7 @@ FindRuns(const std::vector<std::string>& folders)
             throw std::runtime_error("no run in " + folder +
                                      ": expected observations.csv in it or in its folders");
         }
-        std::sort(found.begin(), found.end());
+        std::ranges::sort(found);
         runs.insert(runs.end(), found.begin(), found.end());
     }
     return runs;

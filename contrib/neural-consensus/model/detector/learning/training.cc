@@ -1,5 +1,6 @@
 #include "training.h"
 
+#include "model/codec/format.h"
 #include "model/detector/neural/range-check.h"
 #include "split-mix.h"
 #include "window-dataset.h"
@@ -67,8 +68,8 @@ SplitByRun(const WindowDataset& dataset, double share, uint64_t seed, bool allWi
     const std::size_t runs = dataset.RunCount();
     if (runs < 2)
     {
-        throw std::invalid_argument("the data has " + std::to_string(runs) +
-                                    " run(s): expected at least 2, one to validate on");
+        throw std::invalid_argument(
+            Format("the data has {} run(s): expected at least 2, one to validate on", runs));
     }
     std::vector<uint32_t> order(runs);
     std::iota(order.begin(), order.end(), 0U);
@@ -80,7 +81,7 @@ SplitByRun(const WindowDataset& dataset, double share, uint64_t seed, bool allWi
     {
         isHeld[run] = dataset.SplitOf(run) == "validation";
     }
-    if (std::find(isHeld.begin(), isHeld.end(), true) == isHeld.end())
+    if (!std::ranges::contains(isHeld, true))
     {
         const std::size_t held = std::clamp<std::size_t>(wanted, 1, runs - 1);
         for (std::size_t i = 0; i < held; ++i)
@@ -109,7 +110,7 @@ SplitByRun(const WindowDataset& dataset, double share, uint64_t seed, bool allWi
 void
 RequireHealthy(const WindowDataset& dataset, const std::vector<uint32_t>& windows, const char* side)
 {
-    if (std::none_of(windows.begin(), windows.end(), [&dataset](uint32_t index) {
+    if (std::ranges::none_of(windows, [&dataset](uint32_t index) {
             return dataset.Windows()[index].IsHealthy();
         }))
     {
@@ -147,8 +148,7 @@ std::array<float, CLASS_COUNT>
 ClassWeights(const std::array<double, CLASS_COUNT>& counts, double cap)
 {
     const double total = std::accumulate(counts.begin(), counts.end(), 0.0);
-    const auto present =
-        static_cast<double>(CLASS_COUNT - std::count(counts.begin(), counts.end(), 0.0));
+    const auto present = static_cast<double>(CLASS_COUNT - std::ranges::count(counts, 0.0));
     std::array<float, CLASS_COUNT> weights{};
     for (std::size_t i = 0; i < CLASS_COUNT; ++i)
     {
@@ -221,9 +221,7 @@ RunsWith(const WindowDataset& dataset, const std::vector<uint32_t>& windows)
 double
 Percentile(std::vector<WeightedValue>& values, double share)
 {
-    std::sort(values.begin(), values.end(), [](const auto& a, const auto& b) {
-        return a.value < b.value;
-    });
+    std::ranges::sort(values, [](const auto& a, const auto& b) { return a.value < b.value; });
     double left = 0;
     for (const WeightedValue& each : values)
     {

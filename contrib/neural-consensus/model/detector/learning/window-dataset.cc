@@ -1,6 +1,7 @@
 #include "window-dataset.h"
 
 #include "healthy-labels.h"
+#include "model/codec/format.h"
 #include "model/detector/features/feature-columns.h"
 #include "model/detector/features/panel-columns.h"
 #include "model/detector/neural/range-check.h"
@@ -41,7 +42,7 @@ ChooseRows(const CorpusRun& run, std::size_t most)
     std::vector<uint32_t> order;
     for (std::size_t i = 0; i < run.rows.size(); ++i)
     {
-        if (chosen.count({run.rows[i].observer, run.rows[i].target}) > 0)
+        if (chosen.contains({run.rows[i].observer, run.rows[i].target}))
         {
             order.push_back(static_cast<uint32_t>(i));
         }
@@ -173,10 +174,10 @@ WindowDataset::Add(const CorpusRun& run, bool hasLabels, std::size_t observers)
     std::vector<uint32_t> order = ChooseRows(run, observers);
     if (m_rowCount + order.size() > m_options.maxRows)
     {
-        throw std::runtime_error(name + ": expected at most " + std::to_string(m_options.maxRows) +
-                                 " rows in all runs");
+        throw std::runtime_error(
+            Format("{}: expected at most {} rows in all runs", name, m_options.maxRows));
     }
-    std::stable_sort(order.begin(), order.end(), [&run](uint32_t a, uint32_t b) {
+    std::ranges::stable_sort(order, [&run](uint32_t a, uint32_t b) {
         return std::tie(run.rows[a].observer, run.rows[a].target) <
                std::tie(run.rows[b].observer, run.rows[b].target);
     });
@@ -215,7 +216,7 @@ WindowDataset::DropFeatures(const std::string& whose, const std::vector<std::str
 {
     for (const std::string& name : missing)
     {
-        const auto found = std::find(m_features.begin(), m_features.end(), name);
+        const auto found = std::ranges::find(m_features, name);
         if (found == m_features.end())
         {
             continue;

@@ -16,7 +16,7 @@ namespace
 int
 BandOf(float value, std::initializer_list<float> limits)
 {
-    return static_cast<int>(std::upper_bound(limits.begin(), limits.end(), value) - limits.begin());
+    return static_cast<int>(std::ranges::upper_bound(limits, value) - limits.begin());
 }
 
 int

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "batch-scorer.h"
 
+#include "model/codec/format.h"
+
 #include <algorithm>
 #include <cmath>
 #include <sstream>
@@ -91,8 +93,8 @@ BatchScorer::Forward(const std::vector<uint32_t>& peers,
         ScoreBatch({peers.size(), m_ticks, m_config.features.size(), windows, pairs});
     if (answer.size() != peers.size())
     {
-        throw std::runtime_error("the model scored " + std::to_string(answer.size()) +
-                                 " peers: expected all " + std::to_string(peers.size()));
+        throw std::runtime_error(
+            Format("the model scored {} peers: expected all {}", answer.size(), peers.size()));
     }
     std::ranges::for_each(answer, RequireProbabilities);
     std::ranges::copy(answer, scores);

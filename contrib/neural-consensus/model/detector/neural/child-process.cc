@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "child-process.h"
 
+#include "model/codec/format.h"
+
 #include <array>
 #include <cerrno>
 #include <csignal>
@@ -9,7 +11,6 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <spawn.h>
-#include <sstream>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <thread>
@@ -99,9 +100,7 @@ ChildProcess::Transfer(short event, Seconds limit, Call call)
         if (poll(&waiting, 1, milliseconds) == 0)
         {
             End(Seconds(0));
-            std::ostringstream text;
-            text << "no answer within " << limit.count() << " s";
-            throw Failure(text.str());
+            throw Failure(Format("no answer within {:g} s", limit.count()));
         }
         const ssize_t moved = call();
         if (moved > 0)

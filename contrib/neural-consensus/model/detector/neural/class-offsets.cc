@@ -51,8 +51,7 @@ FailureClass
 NameClass(const std::array<float, CLASS_COUNT>& probability, const ClassOffsets& offsets)
 {
     const auto weights = Weigh(probability, offsets);
-    return static_cast<FailureClass>(std::max_element(weights.begin(), weights.end()) -
-                                     weights.begin());
+    return static_cast<FailureClass>(std::ranges::max_element(weights) - weights.begin());
 }
 
 ClassShares

@@ -77,8 +77,8 @@ BorrowsForecast(const std::string& path)
     const auto isModel = [name = NameOfShippedFile(path)](const std::string& profile) {
         return name == "models/" + profile + ".ncm";
     };
-    return std::none_of(ProfileNames().begin(), ProfileNames().end(), isModel) &&
-           !isModel("lstm-vitals") && OriginOfForecast(path) == ForecastOrigin::SHIPPED;
+    return std::ranges::none_of(ProfileNames(), isModel) && !isModel("lstm-vitals") &&
+           OriginOfForecast(path) == ForecastOrigin::SHIPPED;
 }
 
 std::string

@@ -61,7 +61,7 @@ ReadKey(const std::string& key, const std::string& value, DetectorKeys& keys)
     {
         keys.forecast = value;
     }
-    else if (key == "mistakes")
+    else if (key == "false-positives")
     {
         keys.falsePositives =
             ReadKeyNumber(value, 0, 1e6, "false-positives (or mistakes) from 0 to 1e6");
@@ -70,7 +70,7 @@ ReadKey(const std::string& key, const std::string& value, DetectorKeys& keys)
     {
         keys.threshold = ReadKeyNumber(value, 0, 1, "a threshold from 0 to 1");
     }
-    else if (key == "false-alarms")
+    else if (key == "wrong-reports")
     {
         keys.wrongReports =
             ReadKeyNumber(value, 1e-6, 1e6, "wrong-reports (or false-alarms) from 1e-6 to 1e6");

@@ -21,7 +21,7 @@ KindOf(const std::string& name, const std::string& source, const std::string& fu
         return name == "swim" ? DetectorKind::SWIM : DetectorKind::NEURAL;
     }
     const auto& classical = detection::FailureDetectorNames();
-    if (std::find(classical.begin(), classical.end(), name) != classical.end())
+    if (std::ranges::contains(classical, name))
     {
         return DetectorKind::CLASSICAL;
     }
@@ -49,7 +49,7 @@ ReportsClasses(const DetectorRequest& detector)
 bool
 WantsDetector(const std::vector<DetectorRequest>& detectors, DetectorKind kind)
 {
-    return std::any_of(detectors.begin(), detectors.end(), [kind](const DetectorRequest& detector) {
+    return std::ranges::any_of(detectors, [kind](const DetectorRequest& detector) {
         return detector.kind == kind;
     });
 }
@@ -72,7 +72,7 @@ SplitDetectors(const std::vector<std::string>& texts)
 const DetectorRequest*
 FindDetector(const std::vector<DetectorRequest>& detectors, const std::string& name)
 {
-    const auto found = std::find_if(detectors.begin(), detectors.end(), [&](const auto& detector) {
+    const auto found = std::ranges::find_if(detectors, [&](const auto& detector) {
         return detector.label == name || detector.text == name;
     });
     return found == detectors.end() ? nullptr : &*found;

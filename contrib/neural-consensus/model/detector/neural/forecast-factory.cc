@@ -52,20 +52,20 @@ Read(const std::string& path)
 struct LoneObserver
 {
     std::shared_ptr<forecast::ObserverRecord> paths{std::make_shared<forecast::ObserverRecord>()};
-    std::map<detection::Nanos, std::shared_ptr<SuspicionCore>> cores; //!< by period
+    std::map<Nanos, std::shared_ptr<SuspicionCore>> cores; //!< by period
 };
 
 std::unique_ptr<detection::FailureDetector>
 MakeNeural(detection::DetectorParameterReader& keys,
-           detection::Nanos period,
+           Nanos period,
            detection::ObserverMemory& memory)
 {
     const std::string model = ForecastFileIn(keys);
     SuspicionCore::Config config;
     config.period = period;
-    config.falsePositives = keys.PositiveNumber("mistakes", USUAL_MISTAKES);
-    const detection::Nanos timeout = keys.Duration("timeout", detection::Nanos(0), false);
-    if (timeout > detection::Nanos(0))
+    config.falsePositives = keys.PositiveNumber("false-positives", USUAL_MISTAKES);
+    const Nanos timeout = keys.Duration("timeout", Nanos(0), false);
+    if (timeout > Nanos(0))
     {
         config.timeout = timeout;
     }

@@ -22,7 +22,7 @@ SetHold(Holds& holds, const std::string& cause, const std::string& time)
         holds.fill(*hold);
         return;
     }
-    const auto* named = std::find(HOLD_CAUSES.begin(), HOLD_CAUSES.end(), cause);
+    const auto* named = std::ranges::find(HOLD_CAUSES, cause);
     if (named == HOLD_CAUSES.end())
     {
         throw std::invalid_argument(

@@ -20,7 +20,7 @@ ModelType
 ParseModelType(const std::string& name)
 {
     const auto& names = ModelTypeNames();
-    const auto found = std::find(names.begin(), names.end(), name);
+    const auto found = std::ranges::find(names, name);
     if (found == names.end())
     {
         throw std::invalid_argument("model type '" + name +
@@ -41,8 +41,7 @@ ModelConfig::Validate() const
     const std::vector<std::string>& known = FeatureNames(profile);
     for (const std::string& name : features)
     {
-        if (std::find(known.begin(), known.end(), name) == known.end() ||
-            std::count(features.begin(), features.end(), name) > 1)
+        if (!std::ranges::contains(known, name) || std::ranges::count(features, name) > 1)
         {
             throw std::invalid_argument(
                 "feature '" + name + "': expected features of the profile " +

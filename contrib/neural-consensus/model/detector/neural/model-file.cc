@@ -1,8 +1,11 @@
 #include "model-file.h"
 
+#include "model/codec/format.h"
 #include "model/codec/json-text.h"
 #include "model/codec/missing-file.h"
 #include "shipped-file.h"
+
+#include "ns3/nanoseconds.h"
 
 #include <algorithm>
 #include <bit>
@@ -174,8 +177,7 @@ HeaderOf(const StoredModel& model, const std::vector<StoredTensor>& stored)
     }
     for (std::size_t i = 0; model.calibration.holds != Holds{} && i < HOLD_CAUSES.size(); ++i)
     {
-        header["holds_s"][HOLD_CAUSES[i]] =
-            std::chrono::duration<double>(model.calibration.holds[i]).count();
+        header["holds_s"][HOLD_CAUSES[i]] = InSeconds(model.calibration.holds[i]);
     }
     return header;
 }
@@ -274,8 +276,7 @@ ReadValues(const std::string& bytes, std::size_t at, std::size_t end, StoredMode
     }
     if (at != end)
     {
-        throw std::invalid_argument("expected " + std::to_string(end - at) +
-                                    " bytes less of values");
+        throw std::invalid_argument(Format("expected {} bytes less of values", end - at));
     }
 }
 
@@ -303,10 +304,9 @@ TensorsOf(const StoredModel& model)
 void
 TakeForecast(StoredModel& model, uint32_t version)
 {
-    const auto found =
-        std::find_if(model.tensors.begin(), model.tensors.end(), [](const StoredTensor& tensor) {
-            return tensor.name == FORECAST;
-        });
+    const auto found = std::ranges::find_if(model.tensors, [](const StoredTensor& tensor) {
+        return tensor.name == FORECAST;
+    });
     if (found != model.tensors.end())
     {
         using forecast::LatenessNetwork;
@@ -429,7 +429,7 @@ DecodeModelFile(const std::string& bytes, const std::string& name)
     }
     if (bytes.size() < PREFIX + WORD)
     {
-        fail("truncated, expected at least " + std::to_string(PREFIX + WORD) + " bytes");
+        fail(Format("truncated, expected at least {} bytes", PREFIX + WORD));
     }
     const uint32_t version = GetWord(bytes, MAGIC.size());
     if (version < EARLIEST_MODEL_FILE_VERSION || version > MODEL_FILE_VERSION)
@@ -442,7 +442,7 @@ DecodeModelFile(const std::string& bytes, const std::string& name)
     const std::size_t headerSize = GetWord(bytes, MAGIC.size() + WORD);
     if (headerSize > end - PREFIX)
     {
-        fail("truncated, expected a header of " + std::to_string(headerSize) + " bytes");
+        fail(Format("truncated, expected a header of {} bytes", headerSize));
     }
     if (GetWord(bytes, end) != Checksum(bytes, end))
     {
@@ -489,8 +489,8 @@ ReadModelFile(const std::string& path)
     }
     if (size > MAX_FILE_BYTES)
     {
-        throw std::runtime_error("model file " + path + ": expected at most " +
-                                 std::to_string(MAX_FILE_BYTES >> 20) + " MiB");
+        throw std::runtime_error(
+            Format("model file {}: expected at most {} MiB", path, MAX_FILE_BYTES >> 20));
     }
     std::string bytes(static_cast<std::size_t>(size), '\0');
     file.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));

@@ -148,10 +148,9 @@ ClusterDiagnosis::Setup(const std::vector<Ptr<HeartbeatMonitor>>& monitors)
 void
 ClusterDiagnosis::AddDetector(uint32_t observer, detection::SuspicionSource& detector)
 {
-    const auto monitor =
-        std::find_if(m_monitors.begin(), m_monitors.end(), [observer](const auto& each) {
-            return HostIdOf(each->GetNode()) == observer;
-        });
+    const auto monitor = std::ranges::find_if(m_monitors, [observer](const auto& each) {
+        return HostIdOf(each->GetNode()) == observer;
+    });
     NS_ABORT_MSG_IF(monitor == m_monitors.end(), "expected a server of Setup()");
     neural::IncidentMerge& merge = MergeOf(detector.Label());
     neural::Reports& reports = merge.GetReports();
@@ -169,7 +168,7 @@ ClusterDiagnosis::AddDetector(uint32_t observer, detection::SuspicionSource& det
                        suspected =
                            std::set<uint32_t>()](uint32_t peer,
                                                  const detection::Opinion& opinion) mutable {
-        const neural::Nanos now = ToNanos(Simulator::Now());
+        const Nanos now = ToNanos(Simulator::Now());
         if (!opinion.suspected)
         {
             suspected.erase(peer);
@@ -178,7 +177,7 @@ ClusterDiagnosis::AddDetector(uint32_t observer, detection::SuspicionSource& det
         {
             reports.TakeSuspicion(now, peer);
         }
-        if (isMissingIfSuspected && reports.About(peer).count(observer) > 0)
+        if (isMissingIfSuspected && reports.About(peer).contains(observer))
         {
             reports.Take(now,
                          {peer, observer},
@@ -215,13 +214,13 @@ ClusterDiagnosis::ListenToVerdicts(NeuralFailureDetector& detector, neural::Inci
 {
     neural::Reports& reports = merge.GetReports();
     const auto network = detector.GetClusterNetwork();
-    const neural::Nanos tick = ToNanos(detector.GetObserver()->GetTickInterval());
+    const Nanos tick = ToNanos(detector.GetObserver()->GetTickInterval());
     neural::LearnedOdds* learned = network ? &merge.UseNetwork(*network, tick) : nullptr;
     neural::IncidentExplainer& explainer = merge.GetExplainer();
     explainer.SetModel(ModelOf(detector), tick);
     const auto take = [&detector, &reports, &explainer, learned](const NeuralVerdict& verdict) {
         using neural::FailureClass;
-        const neural::Nanos time = ToNanos(verdict.time);
+        const Nanos time = ToNanos(verdict.time);
         const neural::Path path{verdict.target, verdict.observer};
         const NeuralObserver& observer = *detector.GetObserver();
         const std::vector<float>& row = observer.GetRow(verdict.target);
@@ -289,8 +288,7 @@ ClusterDiagnosis::OnSignOfLife(const neural::SignOfLife& sign)
 void
 ClusterDiagnosis::ScheduleStep()
 {
-    const neural::Nanos wait =
-        neural::DIAGNOSIS_STEP - ToNanos(Simulator::Now()) % neural::DIAGNOSIS_STEP;
+    const Nanos wait = neural::DIAGNOSIS_STEP - ToNanos(Simulator::Now()) % neural::DIAGNOSIS_STEP;
     m_nextStep = Simulator::Schedule(ToTime(wait), &ClusterDiagnosis::Step, this);
 }
 
@@ -301,7 +299,7 @@ ClusterDiagnosis::Step()
     // Steps that could find nothing new would keep a simulation without Stop() running.
     const Time now = Simulator::Now();
     const auto isStopped = [](const auto& monitor) { return monitor->IsStopped(); };
-    if (std::all_of(m_monitors.begin(), m_monitors.end(), isStopped))
+    if (std::ranges::all_of(m_monitors, isStopped))
     {
         return;
     }
@@ -322,7 +320,7 @@ ClusterDiagnosis::Step()
         {
             events.push_back({now, label, change, incident});
         }
-        if (!m_scoreTrace.IsEmpty() && ToNanos(now) % neural::CLUSTER_STEP == neural::Nanos())
+        if (!m_scoreTrace.IsEmpty() && ToNanos(now) % neural::CLUSTER_STEP == Nanos())
         {
             TellScores(label, *merge);
         }
@@ -342,7 +340,7 @@ ClusterDiagnosis::TellScores(const std::string& detector, const neural::Incident
 {
     using neural::FailureCause;
     const double threshold = neural::ScoreOf(merge.GetThreshold().Opening());
-    const bool tellsAll = ToNanos(Simulator::Now()) % std::chrono::seconds(10) == neural::Nanos();
+    const bool tellsAll = ToNanos(Simulator::Now()) % std::chrono::seconds(10) == Nanos();
     const auto tell = [&](neural::Link place, bool isOfLie, FailureCause cause, float odds) {
         constexpr float LEAST_ODDS = -3.9F;
         if (tellsAll || odds >= LEAST_ODDS)

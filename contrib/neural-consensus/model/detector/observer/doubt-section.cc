@@ -40,7 +40,7 @@ DoubtSection::Join(Member& member)
 void
 DoubtSection::Leave(Member& member)
 {
-    std::replace(m_members.begin(), m_members.end(), &member, static_cast<Member*>(nullptr));
+    std::ranges::replace(m_members, &member, static_cast<Member*>(nullptr));
 }
 
 const std::vector<DoubtSection::Member*>&
@@ -116,7 +116,7 @@ DoubtSection::Read(const detection::PeerArrival& heartbeat, std::string_view byt
         forecast::Doubt doubt;
         doubt.peer = in.Number<uint16_t>();
         doubt.surprise = in.Number<uint8_t>();
-        doubt.lastSent = detection::Nanos(static_cast<int64_t>(in.Number<uint64_t>()));
+        doubt.lastSent = Nanos(static_cast<int64_t>(in.Number<uint64_t>()));
         if (position < m_members.size() && m_members[position])
         {
             m_members[position]->OnDoubt(heartbeat.peer, doubt);

@@ -78,7 +78,7 @@ FailureDetectorBank::Setup(uint32_t observer,
                            Ptr<NodeClock> clock,
                            Ptr<NodeCpu> cpu,
                            std::vector<uint32_t> watched,
-                           detection::Nanos period)
+                           Nanos period)
 {
     NS_ABORT_MSG_IF(!m_kinds.empty(), "a bank is set up before it gets detectors");
     m_observer = observer;
@@ -86,7 +86,7 @@ FailureDetectorBank::Setup(uint32_t observer,
     m_cpu = cpu;
     m_targets = std::move(watched);
     m_period = period;
-    std::sort(m_targets.begin(), m_targets.end());
+    std::ranges::sort(m_targets);
 }
 
 void
@@ -172,7 +172,7 @@ FailureDetectorBank::SetUp(bool up)
 void
 FailureDetectorBank::CountSuspected()
 {
-    const auto count = std::count_if(m_watches.begin(), m_watches.end(), [](const Watch& watch) {
+    const auto count = std::ranges::count_if(m_watches, [](const Watch& watch) {
         return watch.kind == 0 && watch.suspected;
     });
     m_suspectedPeers = m_up ? static_cast<uint32_t>(count) : 0;
@@ -203,12 +203,11 @@ FailureDetectorBank::OnVotes(uint32_t /* server */, const EntryVotes& votes)
     for (std::size_t i = 0; m_up && i < m_watches.size(); ++i)
     {
         const uint32_t target = m_watches[i].target;
-        const auto turns = std::count(votes.missedTurns.begin(), votes.missedTurns.end(), target);
-        m_watches[i].detector->OnEntry(
-            {m_clock->Monotonic(),
-             votes.entry,
-             std::binary_search(votes.voters.begin(), votes.voters.end(), target),
-             static_cast<uint32_t>(turns)});
+        const auto turns = std::ranges::count(votes.missedTurns, target);
+        m_watches[i].detector->OnEntry({m_clock->Monotonic(),
+                                        votes.entry,
+                                        std::ranges::binary_search(votes.voters, target),
+                                        static_cast<uint32_t>(turns)});
         Revise(i);
     }
 }
@@ -301,7 +300,7 @@ FailureDetectorBank::Revise(std::size_t index, Basis basis)
     }
     // Deadlines mostly move back: the timer that is there may fire early and look again, which is
     // cheaper than a new event for each heartbeat.
-    const std::optional<detection::Nanos> deadline = watch.detector->Deadline();
+    const std::optional<Nanos> deadline = watch.detector->Deadline();
     if (!deadline)
     {
         return;
@@ -426,7 +425,7 @@ FailureDetectorBank::StartGossip() const
 void
 FailureDetectorBank::AwaitExpiry()
 {
-    const std::optional<detection::Nanos> deadline =
+    const std::optional<Nanos> deadline =
         m_expiry.IsExpired() ? m_gossip->Deadline() : std::nullopt;
     if (deadline)
     {
@@ -453,7 +452,7 @@ FailureDetectorBank::OnExpiry()
 std::size_t
 FailureDetectorBank::FirstWatchOf(uint32_t target) const
 {
-    const auto it = std::lower_bound(m_targets.begin(), m_targets.end(), target);
+    const auto it = std::ranges::lower_bound(m_targets, target);
     return it != m_targets.end() && *it == target
                ? static_cast<std::size_t>(it - m_targets.begin()) * m_kinds.size()
                : m_watches.size();

@@ -62,7 +62,7 @@ class FailureDetectorBank : public Object
                Ptr<NodeClock> clock,
                Ptr<NodeCpu> cpu,
                std::vector<uint32_t> watched,
-               detection::Nanos period = detection::DEFAULT_HEARTBEAT_PERIOD);
+               Nanos period = detection::DEFAULT_HEARTBEAT_PERIOD);
 
     /**
      * Adds a detector, before the start.
@@ -131,7 +131,7 @@ class FailureDetectorBank : public Object
         std::unique_ptr<detection::FailureDetector> detector; //!< fresh in every life
         bool own{false};                                      //!< what it thinks by itself
         bool suspected{false};                                //!< as last reported
-        detection::Nanos since{};                             //!< own clock at that report
+        Nanos since{};                                        //!< own clock at that report
         EventId timer;                                        //!< looks at the deadline
         Time timerAt;                                         //!< when
         bool reads{false}; //!< whether a suspicion waits for messages that came before it
@@ -160,7 +160,7 @@ class FailureDetectorBank : public Object
     Ptr<NodeClock> m_clock;                     //!< its clock
     Ptr<NodeCpu> m_cpu;                         //!< its processor
     std::vector<uint32_t> m_targets;            //!< peers, by id
-    detection::Nanos m_period{};                //!< of heartbeats
+    Nanos m_period{};                           //!< of heartbeats
     std::vector<std::unique_ptr<Kind>> m_kinds; //!< in the order of AddDetector()
     std::vector<Watch> m_watches;               //!< by target, then kind
     bool m_up{false};                           //!< whether the process runs

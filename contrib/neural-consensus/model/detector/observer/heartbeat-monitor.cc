@@ -116,9 +116,8 @@ HeartbeatMonitor::AddSection(std::shared_ptr<HeartbeatSection> section)
 bool
 HeartbeatMonitor::HasSection(HeartbeatSection::Id id) const
 {
-    return std::any_of(m_sections.begin(), m_sections.end(), [id](const auto& section) {
-        return section->GetId() == id;
-    });
+    return std::ranges::any_of(m_sections,
+                               [id](const auto& section) { return section->GetId() == id; });
 }
 
 void
@@ -178,7 +177,7 @@ HeartbeatMonitor::Begin()
     NS_LOG_FUNCTION(this);
     std::vector<uint32_t> hosts = m_watched;
     hosts.insert(hosts.end(), m_audience.begin(), m_audience.end());
-    std::sort(hosts.begin(), hosts.end());
+    std::ranges::sort(hosts);
     hosts.erase(std::unique(hosts.begin(), hosts.end()), hosts.end());
     m_peers.clear();
     for (uint32_t host : hosts)
@@ -186,7 +185,7 @@ HeartbeatMonitor::Begin()
         NS_ABORT_MSG_IF(host == m_network->GetHostId(), "host " << host << " cannot watch itself");
         Peer peer;
         peer.host = host;
-        peer.watched = std::find(m_watched.begin(), m_watched.end(), host) != m_watched.end();
+        peer.watched = std::ranges::contains(m_watched, host);
         m_peers.push_back(peer);
     }
     const Time now = Simulator::Now();
@@ -284,7 +283,7 @@ HeartbeatMonitor::SendNews()
         header.ClearSections();
         for (const std::shared_ptr<HeartbeatSection>& section : m_sections)
         {
-            if (m_news.count(section->GetId()) > 0)
+            if (m_news.contains(section->GetId()))
             {
                 section->Write(peer.host, header.GetSection(section->GetId()));
             }

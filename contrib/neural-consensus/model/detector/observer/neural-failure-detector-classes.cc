@@ -57,10 +57,9 @@ NeuralFailureDetector::Decided(std::size_t index, NeuralVerdict verdict) const
     {
         signs.suspectedFor = m_observer->GetClock()->Monotonic() - target.since;
         const auto wellBefore = target.since - std::chrono::seconds(2);
-        signs.wasLastHeard =
-            std::all_of(m_targets.begin(), m_targets.end(), [&](const Target& other) {
-                return &other == &target || (other.suspected && other.since < wellBefore);
-            });
+        signs.wasLastHeard = std::ranges::all_of(m_targets, [&](const Target& other) {
+            return &other == &target || (other.suspected && other.since < wellBefore);
+        });
     }
     if (m_resolved.profile == neural::Profile::VITALS)
     {

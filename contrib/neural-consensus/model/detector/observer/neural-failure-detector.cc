@@ -290,9 +290,8 @@ NeuralFailureDetector::Decide(Target& target, bool suspected, double level)
 void
 NeuralFailureDetector::CountSuspected()
 {
-    const auto count = std::count_if(m_targets.begin(), m_targets.end(), [](const Target& target) {
-        return target.suspected;
-    });
+    const auto count =
+        std::ranges::count_if(m_targets, [](const Target& target) { return target.suspected; });
     m_suspectedPeers = m_up ? static_cast<uint32_t>(count) : 0;
 }
 

@@ -234,9 +234,8 @@ NeuralInferenceService::Score(std::vector<Job>& pass)
             return;
         }
         using Wanted = neural::PeerScorer::Wanted;
-        const bool wantsAnomaly = std::any_of(pass.begin(), pass.end(), [](const Job& job) {
-            return job.request.wantsAnomaly;
-        });
+        const bool wantsAnomaly =
+            std::ranges::any_of(pass, [](const Job& job) { return job.request.wantsAnomaly; });
         m_scorer->Score(peers, wantsAnomaly ? Wanted::ALL : Wanted::CLASSES, scores.data());
     }
     auto next = scores.begin();

@@ -92,7 +92,7 @@ NeuralObserver::Complete(std::size_t index,
                          std::vector<float>& row) const
 {
     row.resize(neural::FeatureNames(m_profile).size());
-    std::copy(core.begin(), core.end(), row.begin());
+    std::ranges::copy(core, row.begin());
     if (m_panel)
     {
         const double lateness = m_lateness ? m_lateness() : 0;

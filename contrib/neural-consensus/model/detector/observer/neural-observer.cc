@@ -23,7 +23,7 @@ NeuralObserver::Setup(uint32_t observer, Ptr<NodeClock> clock, std::vector<uint3
     m_observer = observer;
     m_clock = clock;
     m_watched = std::move(watched);
-    std::sort(m_watched.begin(), m_watched.end());
+    std::ranges::sort(m_watched);
 
     const neural::FeatureSettings settings = Settings();
     for (uint32_t host : m_watched)
@@ -319,7 +319,7 @@ NeuralObserver::IndexOf(const Target& target) const
 const NeuralObserver::Target*
 NeuralObserver::Find(uint32_t host) const
 {
-    const auto found = std::lower_bound(m_watched.begin(), m_watched.end(), host);
+    const auto found = std::ranges::lower_bound(m_watched, host);
     const auto index = static_cast<std::size_t>(found - m_watched.begin());
     return index < m_targets.size() && *found == host ? &m_targets[index] : nullptr;
 }

@@ -252,8 +252,8 @@ SwimApplication::Report(uint32_t member, SwimStatus status)
         reported.since = m_clock->Monotonic();
     }
     reported.status = status;
-    m_suspectedPeers = static_cast<uint32_t>(
-        std::count_if(m_reported.begin(), m_reported.end(), [](const auto& each) {
+    m_suspectedPeers =
+        static_cast<uint32_t>(std::ranges::count_if(m_reported, [](const auto& each) {
             return each.second.status != SwimStatus::ALIVE;
         }));
     const detection::Opinion opinion = OpinionOf(member);

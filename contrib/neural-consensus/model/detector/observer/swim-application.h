@@ -71,7 +71,7 @@ class SwimApplication : public DatagramProcess, public detection::SuspicionSourc
     struct Reported
     {
         detection::SwimStatus status{detection::SwimStatus::ALIVE};
-        detection::Nanos since{}; //!< own clock when suspicion or trust began
+        Nanos since{}; //!< own clock when suspicion or trust began
     };
 
     void Begin() override;

@@ -27,9 +27,7 @@ HostStalls::HostStalls() = default;
 HostStalls::~HostStalls() = default;
 
 void
-HostStalls::Install(Ptr<Node> node,
-                    std::shared_ptr<const stalls::HostLife> life,
-                    stalls::Nanos offset)
+HostStalls::Install(Ptr<Node> node, std::shared_ptr<const stalls::HostLife> life, Nanos offset)
 {
     const auto made = CreateObject<HostStalls>();
     made->m_cpu = NodeCpu::Of(node);
@@ -40,7 +38,7 @@ HostStalls::Install(Ptr<Node> node,
 }
 
 std::optional<stalls::Pause>
-HostStalls::NextPause(stalls::Nanos time) const
+HostStalls::NextPause(Nanos time) const
 {
     auto pause = m_life->NextPause(time + m_offset);
     if (pause)
@@ -57,13 +55,13 @@ HostStalls::ReadHeap() const
 }
 
 void
-HostStalls::Await(stalls::Nanos from)
+HostStalls::Await(Nanos from)
 {
     if (const auto pause = NextPause(from))
     {
         m_next = Simulator::Schedule(ToTime(pause->start) - Simulator::Now(), [this, pause] {
             m_cpu->PauseFor(ToTime(pause->length));
-            Await(pause->start + stalls::Nanos(1));
+            Await(pause->start + Nanos(1));
         });
     }
 }

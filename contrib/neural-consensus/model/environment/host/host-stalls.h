@@ -34,12 +34,10 @@ class HostStalls : public Object
      * @param life not null
      * @param offset the moment of the life at which the simulation starts
      */
-    static void Install(Ptr<Node> node,
-                        std::shared_ptr<const stalls::HostLife> life,
-                        stalls::Nanos offset);
+    static void Install(Ptr<Node> node, std::shared_ptr<const stalls::HostLife> life, Nanos offset);
 
     /** @return the first pause from a simulated time on, in simulated time */
-    std::optional<stalls::Pause> NextPause(stalls::Nanos time) const;
+    std::optional<stalls::Pause> NextPause(Nanos time) const;
 
     /** @return what software on the host reads of its heap now; nothing if it has none */
     std::optional<stalls::HeapReading> ReadHeap() const;
@@ -48,11 +46,11 @@ class HostStalls : public Object
     void DoDispose() override;
 
   private:
-    void Await(stalls::Nanos from);
+    void Await(Nanos from);
 
     Ptr<NodeCpu> m_cpu;
     std::shared_ptr<const stalls::HostLife> m_life;
-    stalls::Nanos m_offset{};
+    Nanos m_offset{};
     EventId m_next; //!< the next pause
 };
 

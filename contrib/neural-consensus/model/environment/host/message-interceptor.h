@@ -55,9 +55,7 @@ class InterceptorChain
     bool Pass(Ask&& ask) const
     {
         const auto links = m_links; // what one of them does may end a fault, and so change the list
-        return std::all_of(links.begin(), links.end(), [&](const auto& link) {
-            return ask(*link);
-        });
+        return std::ranges::all_of(links, [&](const auto& link) { return ask(*link); });
     }
 
   private:

@@ -40,7 +40,7 @@ AreJoined(Ptr<NetDevice> from, Ptr<NetDevice> to, std::vector<Ptr<NetDevice>> br
     };
     while (!isReached(to))
     {
-        const auto next = std::find_if(bridges.begin(), bridges.end(), isReached);
+        const auto next = std::ranges::find_if(bridges, isReached);
         if (next == bridges.end())
         {
             return false;

@@ -183,7 +183,7 @@ DirectStack::Bind(Ptr<DirectSocket> socket, uint16_t port)
     constexpr uint16_t FIRST_EPHEMERAL = 49153; // as in ns-3
     for (uint16_t free = FIRST_EPHEMERAL; port == 0 && free != 0; ++free)
     {
-        port = m_sockets.count(free) == 0 ? free : 0;
+        port = !m_sockets.contains(free) ? free : 0;
     }
     return port != 0 && m_sockets.emplace(port, socket).second ? port : 0;
 }

@@ -2,6 +2,7 @@
 #include "host-adoption.h"
 
 #include "host-directory.h"
+#include "model/codec/format.h"
 
 #include "ns3/node-list.h"
 
@@ -19,14 +20,14 @@ namespace
 [[noreturn]] void
 RefuseNode(Ptr<Node> node, const std::string& reason)
 {
-    throw std::invalid_argument("node " + std::to_string(node->GetId()) + " " + reason);
+    throw std::invalid_argument(Format("node {} {}", node->GetId(), reason));
 }
 
 bool
 HasAddress(Ptr<Node> node, bool ofIpv6)
 {
     const std::vector<NodeAddress> addresses = AddressesOf(node);
-    return std::any_of(addresses.begin(), addresses.end(), [ofIpv6](const NodeAddress& own) {
+    return std::ranges::any_of(addresses, [ofIpv6](const NodeAddress& own) {
         return !own.isLinkLocal && (own.ipv6 != nullptr) == ofIpv6;
     });
 }

@@ -44,9 +44,8 @@ HostDirectory::NextId() const
 uint32_t
 HostDirectory::IdOf(Ptr<Node> node) const
 {
-    const auto found = std::find_if(m_hosts.begin(), m_hosts.end(), [&](const auto& host) {
-        return host.second == node;
-    });
+    const auto found =
+        std::ranges::find_if(m_hosts, [&](const auto& host) { return host.second == node; });
     return found == m_hosts.end() ? 0 : found->first;
 }
 
@@ -68,7 +67,7 @@ HostDirectory::HostOf(const Address& ip)
 std::vector<HostDirectory::Choice>
 HostDirectory::FindChoices(uint32_t from, uint32_t to) const
 {
-    NS_ABORT_MSG_IF(m_hosts.count(to) == 0, "Host " << from << " has no way to host " << to);
+    NS_ABORT_MSG_IF(!m_hosts.contains(to), "Host " << from << " has no way to host " << to);
     const std::vector<NodeAddress> own = AddressesOf(m_hosts.at(from));
     std::vector<Choice> choices;
     for (const NodeAddress& far : AddressesOf(m_hosts.at(to)))
@@ -77,7 +76,7 @@ HostDirectory::FindChoices(uint32_t from, uint32_t to) const
         {
             continue;
         }
-        const auto near = std::find_if(own.begin(), own.end(), [&](const NodeAddress& each) {
+        const auto near = std::ranges::find_if(own, [&](const NodeAddress& each) {
             return each.subnet == far.subnet;
         });
         choices.push_back({far, near == own.end() ? std::nullopt : std::optional(*near)});
@@ -108,7 +107,7 @@ HostDirectory::AddressOf(uint32_t from, uint32_t to)
         return choices.front().far.address;
     }
     // An IPv6 interface that is down has lost its addresses.
-    const auto former = std::find_if(m_hostByAddress.begin(), m_hostByAddress.end(), [&](auto& at) {
+    const auto former = std::ranges::find_if(m_hostByAddress, [&](auto& at) {
         return at.second == to && Ipv6Address::IsMatchingType(at.first) == m_usesIpv6;
     });
     return former->first;

@@ -147,8 +147,8 @@ HostNetwork::AddressOf(uint32_t host) const
 bool
 HostNetwork::Knows(uint32_t host) const
 {
-    return host == m_id || m_routes.count(host) > 0 ||
-           (m_directory && m_directory->Hosts().count(host) > 0);
+    return host == m_id || m_routes.contains(host) ||
+           (m_directory && m_directory->Hosts().contains(host));
 }
 
 uint32_t
@@ -180,7 +180,7 @@ HostNetwork::IpAddressOf(uint32_t host) const
     {
         return UsesIpv6() ? Address(Ipv6Address::GetLoopback()) : Ipv4Address::GetLoopback();
     }
-    if (m_directory && m_routes.count(host) == 0)
+    if (m_directory && !m_routes.contains(host))
     {
         return m_directory->AddressOf(m_id, host);
     }
@@ -258,9 +258,8 @@ HostNetwork::AddMissingPorts()
     for (uint32_t i = 0; m_down && i < node->GetNDevices(); ++i)
     {
         const Ptr<NetDevice> device = node->GetDevice(i);
-        if (std::none_of(m_ports.begin(), m_ports.end(), [&](const auto& port) {
-                return port->GetDevice() == device;
-            }))
+        if (std::ranges::none_of(m_ports,
+                                 [&](const auto& port) { return port->GetDevice() == device; }))
         {
             m_ports.push_back(std::make_unique<HostPort>(device, nullptr));
             ObjectPtrContainerValue links;

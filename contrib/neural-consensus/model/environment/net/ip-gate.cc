@@ -43,8 +43,7 @@ IsRoutingOrDiscovery(const IpEnvelope& envelope, const Packet& payload)
                first[0] <= Icmpv6Header::ICMPV6_ND_REDIRECTION;
     }
     const uint16_t port = first[0] << 8 | first[1];
-    return envelope.protocol == protocol_number::UDP &&
-           std::find(ROUTING_PORTS.begin(), ROUTING_PORTS.end(), port) != ROUTING_PORTS.end();
+    return envelope.protocol == protocol_number::UDP && std::ranges::contains(ROUTING_PORTS, port);
 }
 
 template <typename Item>

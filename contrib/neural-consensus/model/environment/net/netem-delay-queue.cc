@@ -29,7 +29,7 @@ NetemDelayQueue::EnqueueUntil(Ptr<QueueDiscItem> item, Time due)
         return false;
     }
     m_heap.push_back({due, m_arrivals++, position});
-    std::push_heap(m_heap.begin(), m_heap.end());
+    std::ranges::push_heap(m_heap, std::less());
     return true;
 }
 
@@ -89,7 +89,7 @@ NetemDelayQueue::ConstIterator
 NetemDelayQueue::PopNext()
 {
     const ConstIterator position = m_heap.front().position;
-    std::pop_heap(m_heap.begin(), m_heap.end());
+    std::ranges::pop_heap(m_heap, std::less());
     m_heap.pop_back();
     return position;
 }

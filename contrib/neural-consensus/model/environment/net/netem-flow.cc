@@ -159,9 +159,7 @@ bool
 NetemFlow::IsNeutral() const
 {
     return !cut && processes.empty() &&
-           std::all_of(stages.begin(), stages.end(), [](const NetemStage& stage) {
-               return stage.IsNeutral();
-           });
+           std::ranges::all_of(stages, [](const NetemStage& stage) { return stage.IsNeutral(); });
 }
 
 const char*

@@ -1,5 +1,7 @@
 #include "netem-outages.h"
 
+#include "model/codec/format.h"
+
 #include <cmath>
 #include <stdexcept>
 
@@ -20,8 +22,8 @@ NetemOutages::NetemOutages(const NetemOutagesParameters& parameters)
     }
     if (!(parameters.lost >= 0.0 && parameters.lost <= 1.0))
     {
-        throw std::invalid_argument("outages: loss is " + std::to_string(parameters.lost) +
-                                    ", expected a share from 0 to 1");
+        throw std::invalid_argument(
+            Format("outages: loss is {:g}, expected a share from 0 to 1", parameters.lost));
     }
 }
 

@@ -1,7 +1,8 @@
 #include "netem-parameters.h"
 
+#include "model/codec/format.h"
+
 #include <cmath>
-#include <sstream>
 #include <stdexcept>
 #include <string>
 
@@ -14,9 +15,8 @@ namespace
 [[noreturn]] void
 Reject(const std::string& name, double value, const std::string& expected)
 {
-    std::ostringstream message;
-    message << "impairment: " << name << " is " << value << ", expected " << expected;
-    throw std::invalid_argument(message.str());
+    throw std::invalid_argument(
+        Format("impairment: {} is {:g}, expected {}", name, value, expected));
 }
 
 void
@@ -72,10 +72,9 @@ NetemParameters::Validate() const
     }
     if (burstLoss.meanLoss > length / (length + 1.0))
     {
-        std::ostringstream expected;
-        expected << "at most " << length / (length + 1.0) << " with bursts of " << length
-                 << " packets";
-        Reject("burst loss", burstLoss.meanLoss, expected.str());
+        Reject("burst loss",
+               burstLoss.meanLoss,
+               Format("at most {:g} with bursts of {:g} packets", length / (length + 1.0), length));
     }
 }
 

@@ -185,9 +185,7 @@ NetemQueueDisc::FlowFor(Ipv4Address to)
 void
 NetemQueueDisc::NoteChange()
 {
-    m_impaired = !std::all_of(m_flows.begin(), m_flows.end(), [](const auto& flow) {
-        return flow->IsNeutral();
-    });
+    m_impaired = !std::ranges::all_of(m_flows, [](const auto& flow) { return flow->IsNeutral(); });
 }
 
 bool

@@ -165,10 +165,10 @@ NetemSeries::Deviation() const
 Time
 NetemSeries::Bound(double share) const
 {
-    if (m_bounds.count(share) == 0)
+    if (!m_bounds.contains(share))
     {
         std::vector<Part> parts = Arriving();
-        std::sort(parts.begin(), parts.end(), [](const Part& a, const Part& b) {
+        std::ranges::sort(parts, [](const Part& a, const Part& b) {
             return std::tie(a.delay, a.share) < std::tie(b.delay, b.share);
         });
         double within = 0.0;

@@ -1,5 +1,7 @@
 #include "netem-wander.h"
 
+#include "model/codec/format.h"
+
 #include <cmath>
 #include <stdexcept>
 
@@ -38,9 +40,9 @@ NetemWander::NetemWander(const NetemWanderParameters& parameters)
     }
     if (!(parameters.sigma > 0.0 && parameters.sigma <= 3.0))
     {
-        throw std::invalid_argument("wandering delay: sigma is " +
-                                    std::to_string(parameters.sigma) +
-                                    ", expected more than 0 and at most 3");
+        throw std::invalid_argument(
+            Format("wandering delay: sigma is {}, expected more than 0 and at most 3",
+                   parameters.sigma));
     }
     m_keep = std::exp(-parameters.step.GetSeconds() / parameters.correlation.GetSeconds());
     m_renew = std::sqrt(1.0 - m_keep * m_keep);

@@ -67,7 +67,7 @@ IsTable(Ptr<Protocol> protocol)
                                               "ns3::Rip",
                                               "ns3::RipNg"};
     BooleanValue draws(false);
-    return protocol && tables.count(protocol->GetInstanceTypeId().GetName()) > 0 &&
+    return protocol && tables.contains(protocol->GetInstanceTypeId().GetName()) &&
            !(protocol->GetAttributeFailSafe("RandomEcmpRouting", draws) && draws.Get());
 }
 
@@ -201,7 +201,7 @@ bool
 NetworkPaths::HasPath(HostNetwork& from, uint32_t to)
 {
     const Address destination = from.IpAddressOf(to);
-    if (m_portAt.count(destination) == 0)
+    if (!m_portAt.contains(destination))
     {
         Survey(); // addresses have changed
     }
@@ -215,7 +215,7 @@ NetworkPaths::HasPath(HostNetwork& from, uint32_t to)
             return Search(*at).count(target->second->router) > 0;
         }
         const Hop hop = LookUp(*at, destination, arrival);
-        const auto out = std::find_if(at->ports.begin(), at->ports.end(), [&](const Port* port) {
+        const auto out = std::ranges::find_if(at->ports, [&](const Port* port) {
             return port->device == hop.device && !port->ipv4 == from.UsesIpv6();
         });
         const auto next = m_portAt.find(hop.next);
@@ -286,7 +286,7 @@ NetworkPaths::Search(Router& start) const
             }
             for (const Port* in : m_subnets.at(out->subnet))
             {
-                if (start.reached.count(in->router) == 0 && Works(*out, *in))
+                if (!start.reached.contains(in->router) && Works(*out, *in))
                 {
                     start.reached.insert(in->router);
                     if (in->IsForwarding())

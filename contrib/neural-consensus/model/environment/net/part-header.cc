@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "part-header.h"
 
+#include "model/codec/format.h"
+
 #include <array>
-#include <format>
 #include <ostream>
 
 namespace ns3
@@ -83,9 +84,8 @@ PartHeader::Deserialize(Buffer::Iterator start)
 void
 PartHeader::Print(std::ostream& os) const
 {
-    os << (count == 0 ? std::format("missing={:#x}", missing)
-                      : std::format("part={}/{}", index + 1, count))
-       << std::format(" message={} attempt={}", message, attempt);
+    os << (count == 0 ? Format("missing={:#x}", missing) : Format("part={}/{}", index + 1, count))
+       << Format(" message={} attempt={}", message, attempt);
 }
 
 } // namespace ns3

@@ -66,7 +66,7 @@ DeterministicLossesOf(Ptr<Channel> channel)
          loss;
          loss = loss->GetNext())
     {
-        if (deterministic.count(loss->GetInstanceTypeId().GetName()) > 0)
+        if (deterministic.contains(loss->GetInstanceTypeId().GetName()))
         {
             losses.push_back(loss);
         }
@@ -157,7 +157,7 @@ RadioLinks::AttachToRadio(Ptr<NetDevice> upper)
     {
         return;
     }
-    const auto radio = std::find_if(m_radios.begin(), m_radios.end(), [&](const Radio& each) {
+    const auto radio = std::ranges::find_if(m_radios, [&](const Radio& each) {
         return each.device->GetNode() == upper->GetNode() &&
                (isMesh ? each.relaysFrames : each.channel == upper->GetChannel());
     });
@@ -248,8 +248,7 @@ RadioLinks::ReachesThroughRelays(const Radio& from, const Radio& to) const
         for (const Radio& relay : m_radios)
         {
             if (relay.relaysFrames && relay.isOn && relay.channel == from.channel &&
-                std::find(reached.begin(), reached.end(), &relay) == reached.end() &&
-                Hears(relay, *reached[i]))
+                !std::ranges::contains(reached, &relay) && Hears(relay, *reached[i]))
             {
                 reached.push_back(&relay);
             }

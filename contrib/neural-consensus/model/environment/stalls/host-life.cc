@@ -84,10 +84,9 @@ HostLife::NextPause(Nanos time) const
         return std::nullopt;
     }
     const Nanos within = time % m_length;
-    const auto next =
-        std::partition_point(m_pauses.begin(), m_pauses.end(), [within](const auto& each) {
-            return each.start < within;
-        });
+    const auto next = std::ranges::partition_point(m_pauses, [within](const auto& each) {
+        return each.start < within;
+    });
     Pause pause = next != m_pauses.end() ? *next : m_pauses.front();
     pause.start += time - within + (next != m_pauses.end() ? Nanos(0) : m_length);
     return pause;
@@ -106,9 +105,9 @@ HostLife::HeapAt(Nanos time) const
 HeapReading
 HostLife::Interpolate(Nanos time) const
 {
-    const auto next = std::partition_point(m_collections.begin(),
-                                           m_collections.end(),
-                                           [time](const auto& each) { return each.start <= time; });
+    const auto next = std::ranges::partition_point(m_collections, [time](const auto& each) {
+        return each.start <= time;
+    });
     const bool isLast = next == m_collections.end();
     const Collection& coming = isLast ? m_collections.front() : *next;
     const Nanos until = coming.start + (isLast ? m_length : Nanos(0));

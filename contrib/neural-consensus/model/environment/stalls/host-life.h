@@ -2,7 +2,8 @@
 #ifndef HOST_LIFE_H
 #define HOST_LIFE_H
 
-#include <chrono>
+#include "ns3/nanoseconds.h"
+
 #include <cstddef>
 #include <optional>
 #include <vector>
@@ -13,8 +14,6 @@
  */
 namespace ns3::stalls
 {
-
-using Nanos = std::chrono::nanoseconds;
 
 /** How full the heap of a garbage collector is, in shares from 0 to 1. */
 struct HeapReading

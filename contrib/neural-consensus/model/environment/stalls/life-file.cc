@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "life-file.h"
 
+#include "model/codec/format.h"
 #include "model/codec/input-file.h"
 #include "model/codec/missing-file.h"
 #include "model/codec/table-columns.h"
@@ -115,8 +116,7 @@ class LifeTable
         const std::size_t end = std::min(text.find_first_not_of("0123456789.-+eE"), text.size());
         const auto number = codec::ParseAs<double>(text.substr(0, end));
         const auto unit = codec::ParseTime("1" + text.substr(end));
-        const double seconds =
-            number && unit ? *number * std::chrono::duration<double>(*unit).count() : -1;
+        const double seconds = number && unit ? *number * InSeconds(*unit) : -1;
         if (!(seconds >= 0 && seconds <= most))
         {
             RefuseCell(column, column == START ? "a time from 0 s on" : "a time from 0 to 3600 s");
@@ -145,8 +145,7 @@ class LifeTable
 
     std::string Where() const
     {
-        return m_path + " line " + std::to_string(std::max<std::size_t>(m_lines.Number(), 1)) +
-               ": ";
+        return Format("{} line {}: ", m_path, std::max<std::size_t>(m_lines.Number(), 1));
     }
 
     [[noreturn]] void Refuse(const std::string& found, const std::string& expected) const
@@ -182,7 +181,7 @@ ReadHostLife(const std::string& path, CalmStart calm, LifeStretch stretch)
     }
     LifeTable table(path);
     std::vector<Pause> rows = table.Read();
-    std::stable_sort(rows.begin(), rows.end(), [](const Pause& a, const Pause& b) {
+    std::ranges::stable_sort(rows, [](const Pause& a, const Pause& b) {
         return a.start != b.start ? a.start < b.start : a.length > b.length; // the first one counts
     });
     // After the last row comes the first one, as long after it as rows are apart on average.

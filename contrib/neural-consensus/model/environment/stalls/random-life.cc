@@ -255,7 +255,7 @@ MakeRandomLife(uint64_t kindSeed, uint64_t seed, Nanos length, bool isMeasured)
 {
     Draws kind(kindSeed);
     Draws draws(~seed);
-    const double end = std::chrono::duration<double>(length).count();
+    const double end = InSeconds(length);
     std::vector<Pause> pauses;
     std::vector<TimedReading> readings;
     const bool collects = kind.Chance(0.8);
@@ -277,12 +277,10 @@ MakeRandomLife(uint64_t kindSeed, uint64_t seed, Nanos length, bool isMeasured)
     }
     const auto isTooLate = [length](const Pause& pause) { return pause.start >= length; };
     std::erase_if(pauses, isTooLate);
-    std::stable_sort(pauses.begin(), pauses.end(), [](const Pause& a, const Pause& b) {
-        return a.start < b.start;
-    });
-    std::stable_sort(readings.begin(), readings.end(), [](const auto& a, const auto& b) {
-        return a.time < b.time;
-    });
+    std::ranges::stable_sort(pauses,
+                             [](const Pause& a, const Pause& b) { return a.start < b.start; });
+    std::ranges::stable_sort(readings,
+                             [](const auto& a, const auto& b) { return a.time < b.time; });
     return {std::move(pauses), std::move(readings), length};
 }
 

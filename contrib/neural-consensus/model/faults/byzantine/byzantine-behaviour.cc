@@ -68,7 +68,7 @@ ByzantineBehaviour::Keep(const HeartbeatHeader& /* header */, uint32_t /* to */)
 bool
 ByzantineBehaviour::IsTarget(uint32_t to) const
 {
-    return m_targets.count(to) > 0;
+    return m_targets.contains(to);
 }
 
 const FaultParameters&
@@ -100,7 +100,7 @@ ByzantineBehaviour::IsDue(uint32_t to) const
 {
     const Nanos now = Elapsed();
     const std::vector<uint32_t>& members = m_context.members;
-    if (std::find(members.begin(), members.end(), to) == members.end() || now < m_parameters.from ||
+    if (!std::ranges::contains(members, to) || now < m_parameters.from ||
         (m_parameters.until && now >= *m_parameters.until))
     {
         return false;

@@ -53,7 +53,7 @@ class ByzantineFault : public ActiveFault
                           kind =
                               m_scene.spec.kind](uint32_t to, bool withheld, uint64_t magnitude) {
             const std::vector<uint32_t>& ids = site.HostIds();
-            const uint32_t place = std::find(ids.begin(), ids.end(), to) - ids.begin() + 1;
+            const uint32_t place = std::ranges::find(ids, to) - ids.begin() + 1;
             site.Log().deviations.push_back(
                 {FaultSite::Now(), node, place, kind, withheld, magnitude});
         };

@@ -86,7 +86,7 @@ AddProtocolLie(const std::string& name)
 {
     KindDescription lie = DescribeLie({}, std::string(LIE_PREFIX) + name, {});
     lie.weight = 2;
-    if (std::count(FaultKindNames().begin(), FaultKindNames().end(), lie.name) == 0)
+    if (!std::ranges::contains(FaultKindNames(), lie.name))
     {
         KindsOfProtocols().insert(AddKind(lie));
     }
@@ -95,7 +95,7 @@ AddProtocolLie(const std::string& name)
 bool
 IsProtocolLie(FaultKind kind)
 {
-    return KindsOfProtocols().count(kind) > 0;
+    return KindsOfProtocols().contains(kind);
 }
 
 bool
@@ -103,7 +103,7 @@ NamesLie(Ptr<ConsensusServer> server, FaultKind kind)
 {
     const auto plugin = DynamicCast<ProtocolApplication>(server);
     return plugin && IsByzantine(kind) &&
-           plugin->GetProperties().lies.count(FaultKindName(kind).substr(LIE_PREFIX.size())) > 0;
+           plugin->GetProperties().lies.contains(FaultKindName(kind).substr(LIE_PREFIX.size()));
 }
 
 std::shared_ptr<ByzantineBehaviour>

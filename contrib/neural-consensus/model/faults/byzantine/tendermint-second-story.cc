@@ -44,7 +44,7 @@ TendermintSecondStory::Tell(TendermintPart& part)
     const auto* honest = std::get_if<Proposal>(&part.purpose);
     if (!honest || honest->proposer != m_self)
     {
-        return m_others.count(part.value) == 0; // the other block has but one part
+        return !m_others.contains(part.value); // the other block has but one part
     }
     TendermintBlock block;
     block.height = honest->height;

@@ -294,7 +294,7 @@ const KindRegistration DEGRADE([] {
     degrade.draw = &Draw;
     degrade.latestEnd = &LatestEnd;
     degrade.contradiction = [](const FaultSpec& fault, const std::set<std::string>& given) {
-        return given.count("direction") > 0 && fault.parameters.resource != Resource::NIC
+        return given.contains("direction") && fault.parameters.resource != Resource::NIC
                    ? "direction with resource=nic only"
                    : nullptr;
     };

@@ -35,8 +35,7 @@ class Omission : public ActiveFault
         }
         for (uint32_t peer = 1; in && peer <= m_scene.site.Size(); ++peer)
         {
-            if (peer != m_scene.node &&
-                (p.to.empty() || std::binary_search(p.to.begin(), p.to.end(), peer)))
+            if (peer != m_scene.node && (p.to.empty() || std::ranges::binary_search(p.to, peer)))
             {
                 m_scene.site.Host(peer).Impair(m_scene.key, {m_scene.node}, netem);
             }

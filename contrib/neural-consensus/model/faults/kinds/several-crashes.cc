@@ -100,9 +100,8 @@ class SeveralCrashes : public ActiveFault
 
     void Restart(uint32_t node)
     {
-        const auto fallen = std::find_if(m_fallen.begin(), m_fallen.end(), [&](const auto& each) {
-            return each.node == node;
-        });
+        const auto fallen =
+            std::ranges::find_if(m_fallen, [&](const auto& each) { return each.node == node; });
         const std::size_t record = fallen->record;
         m_fallen.erase(fallen);
         m_scene.site.Restart(m_scene.key, node);

@@ -68,7 +68,7 @@ BusLoad::Describe(double heartbeatsPerSecond) const
     std::ptrdiff_t longest = 0;
     for (const auto& [bus, seconds] : m_busy)
     {
-        const std::ptrdiff_t full = std::count_if(seconds.begin(), seconds.end(), isFull);
+        const std::ptrdiff_t full = std::ranges::count_if(seconds, isFull);
         if (full > longest || (full > 0 && full == longest && bus->GetId() < fullest->GetId()))
         {
             fullest = bus;

@@ -33,7 +33,7 @@ ClassReports::During(const std::string& detector, ObserverPair pair, Time start,
         return {};
     }
     const std::vector<Report>& all = found->second;
-    const auto first = std::partition_point(all.begin(), all.end(), [&](const Report& report) {
+    const auto first = std::ranges::partition_point(all, [&](const Report& report) {
         return report.end <= start;
     });
     return {first, std::partition_point(first, all.end(), [&](const Report& report) {
@@ -62,8 +62,7 @@ ClassReports::Longest(const std::string& detector,
     {
         times[i] = 2 * reporters[i].size() >= pairs.size() ? times[i] : Time(0);
     }
-    return static_cast<detection::FailureClass>(std::max_element(times.begin(), times.end()) -
-                                                times.begin());
+    return static_cast<detection::FailureClass>(std::ranges::max_element(times) - times.begin());
 }
 
 } // namespace ns3

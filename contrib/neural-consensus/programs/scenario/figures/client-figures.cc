@@ -38,7 +38,7 @@ class RequestTally
 {
   public:
     /** @param from the end of the start-up */
-    RequestTally(faults::Nanos from, const RunSpan& span, const RunSetting& setting)
+    RequestTally(Nanos from, const RunSpan& span, const RunSetting& setting)
         : m_from(from),
           m_run{ToNanos(span.begin), ToNanos(span.end)},
           m_longest(ToNanos(setting.latencyLimit)),
@@ -56,10 +56,10 @@ class RequestTally
     }
 
   private:
-    faults::Nanos m_from;
+    Nanos m_from;
     neural::TimeSpan m_run;
-    faults::Nanos m_longest;
-    std::optional<faults::Nanos> m_thinkTime;
+    Nanos m_longest;
+    std::optional<Nanos> m_thinkTime;
     ClientFigures m_figures;
     uint64_t m_answered{0};
     uint64_t m_givenUp{0};
@@ -79,7 +79,7 @@ RequestTally::Add(const RequestRecord& request, const WaitListener& listener)
     const bool isOpen =
         !request.isAnswered && (request.isCutOff || request.call + request.waited >= m_run.end);
     m_figures.underWay += isOpen ? 1 : 0;
-    const faults::Nanos waited =
+    const Nanos waited =
         isOpen ? std::min(request.waited, m_run.end - request.call) : request.waited;
     if (request.call < m_from || (isOpen && waited <= m_longest))
     {
@@ -93,7 +93,7 @@ RequestTally::Add(const RequestRecord& request, const WaitListener& listener)
     const uint64_t weight = m_thinkTime ? waited.count() : 1;
     const bool isLate = !request.isAnswered || waited > m_longest;
     m_lost += isLate ? weight : 0;
-    m_all += weight + m_thinkTime.value_or(faults::Nanos{}).count();
+    m_all += weight + m_thinkTime.value_or(Nanos{}).count();
     if (listener)
     {
         listener(request.call, waited, isLate);
@@ -109,7 +109,7 @@ MeasureClients(const RunRecord& record,
                const RunSetting& setting,
                const WaitListener& listener)
 {
-    const faults::Nanos from = ToNanos(EndOfStartUp(FirstAnswer(record), log, span, setting));
+    const Nanos from = ToNanos(EndOfStartUp(FirstAnswer(record), log, span, setting));
     RequestTally tally(from, span, setting);
     record.requests.ForEach([&](const RequestRecord& request) { tally.Add(request, listener); });
     return tally.Finish();
@@ -121,7 +121,7 @@ MeasureEachClient(const RunRecord& record,
                   const RunSpan& span,
                   const RunSetting& setting)
 {
-    const faults::Nanos from = ToNanos(EndOfStartUp(FirstAnswer(record), log, span, setting));
+    const Nanos from = ToNanos(EndOfStartUp(FirstAnswer(record), log, span, setting));
     std::map<uint32_t, RequestTally> tallies;
     record.requests.ForEach([&](const RequestRecord& request) {
         tallies.try_emplace(request.client, from, span, setting).first->second.Add(request);

@@ -27,7 +27,7 @@ struct ClientFigures
 };
 
 /** Hears of a request that the latencies count, and whether it failed or waited over the limit. */
-using WaitListener = std::function<void(faults::Nanos call, faults::Nanos waited, bool isLate)>;
+using WaitListener = std::function<void(Nanos call, Nanos waited, bool isLate)>;
 
 /** A request that is cut off under way before the latency limit is left out. */
 ClientFigures MeasureClients(const RunRecord& record,

@@ -40,7 +40,7 @@ CouldAllVote(const faults::FaultLog& log)
         return faults::TruthOf(fault).failureClass == "byzantine";
     };
     return log.downs.empty() && log.pauses.empty() && log.cuts.empty() &&
-           std::none_of(log.faults.begin(), log.faults.end(), isByzantine);
+           std::ranges::none_of(log.faults, isByzantine);
 }
 
 } // namespace ns3

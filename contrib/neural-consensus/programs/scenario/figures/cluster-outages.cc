@@ -60,7 +60,7 @@ MembershipsOf(uint32_t first, uint32_t quorum, const std::vector<RaftOperationOu
 {
     std::vector<uint32_t> voters(first);
     std::iota(voters.begin(), voters.end(), 1);
-    std::vector<faults::Membership> memberships{{faults::Nanos::min(), voters, quorum}};
+    std::vector<faults::Membership> memberships{{Nanos::min(), voters, quorum}};
     for (const auto& [operation, done, failure] : operations)
     {
         if (!done || operation.kind == RaftOperation::Kind::TRANSFER)
@@ -120,7 +120,7 @@ TenuresOf(const std::vector<faults::Leadership>& leaderships,
     auto leadership = leaderships.begin();
     for (const LeaderCommits& commit : commits)
     {
-        const faults::Nanos time = ToNanos(commit.first);
+        const Nanos time = ToNanos(commit.first);
         for (; leadership != leaderships.end() && leadership->span.start <= time; ++leadership)
         {
             latest[leadership->server] = &*leadership;
@@ -156,7 +156,7 @@ EndWithLastAnswers(std::vector<faults::Tenure>& tenures, const RunRecord& record
 void
 EndWithTransfers(std::vector<faults::Tenure>& tenures, const RunRecord& record)
 {
-    std::map<faults::Nanos, uint32_t> idleLeaders;
+    std::map<Nanos, uint32_t> idleLeaders;
     for (const auto& [time, leader] : record.actions)
     {
         idleLeaders[ToNanos(time)] = leader;
@@ -292,9 +292,8 @@ EndOfStartUp(std::optional<Time> ready,
 {
     const Time end = ready.value_or(span.end);
     const auto isEarlier = [end](const auto& each) { return ToTime(each.span.start) < end; };
-    const bool isDisturbed = !ready ||
-                             std::any_of(log.faults.begin(), log.faults.end(), isEarlier) ||
-                             std::any_of(setting.stalls.begin(), setting.stalls.end(), isEarlier);
+    const bool isDisturbed = !ready || std::ranges::any_of(log.faults, isEarlier) ||
+                             std::ranges::any_of(setting.stalls, isEarlier);
     return std::clamp(isDisturbed ? std::min(end, span.begin + setting.longestStartUp) : end,
                       std::min(span.begin, span.end),
                       span.end);

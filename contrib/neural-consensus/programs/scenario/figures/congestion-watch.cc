@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "congestion-watch.h"
 
+#include "model/codec/format.h"
 #include "model/environment/host/nanos.h"
 #include "model/environment/net/host-id.h"
 #include "model/environment/net/node-addresses.h"
@@ -25,7 +26,6 @@ namespace ns3
 namespace
 {
 
-using faults::Nanos;
 using judge::Congestion;
 using judge::TimeSet;
 
@@ -68,7 +68,7 @@ WhenHindered(uint32_t server,
     TimeSet hindered;
     for (const faults::SymptomSpan& symptom : log.symptoms)
     {
-        if (symptom.node == server && symptoms.count(symptom.subtype) > 0)
+        if (symptom.node == server && symptoms.contains(symptom.subtype))
         {
             hindered.Add(judge::Until(end, symptom.span));
         }
@@ -279,7 +279,7 @@ CongestionWatch::Waits::TakeOfLink(const QueueWait& packet)
     queue.bytes += packet.bytes;
     if (isOfServers)
     {
-        queue.heartbeatBytes += heartbeatPorts.count(packet.port) > 0 ? packet.bytes : 0;
+        queue.heartbeatBytes += heartbeatPorts.contains(packet.port) ? packet.bytes : 0;
         queue.waitingPaths.Add({from->second, to->second}, {now - ToNanos(packet.wait), now});
     }
 }
@@ -310,10 +310,9 @@ CongestionWatch::Waits::Name(const ConsensusTopology& topology)
     {
         const std::string place = PlaceNameOf(relays.Get(i));
         const std::string kind = relays.Get(i)->GetObject<Ipv4>() ? "router" : "switch";
-        nodeNames[relays.Get(i)->GetId()] = !place.empty() ? place
-                                            : relays.GetN() == 1
-                                                ? "the " + kind
-                                                : kind + " " + std::to_string(i + 1);
+        nodeNames[relays.Get(i)->GetId()] = !place.empty()       ? place
+                                            : relays.GetN() == 1 ? "the " + kind
+                                                                 : Format("{} {}", kind, i + 1);
     }
 }
 
@@ -432,7 +431,7 @@ CongestionWatch::Finish(const faults::FaultLog& log,
                  {{path, times}}});
         }
     }
-    std::stable_sort(found.begin(), found.end(), [](const auto& a, const auto& b) {
+    std::ranges::stable_sort(found, [](const auto& a, const auto& b) {
         return std::pair(a.cause, -a.times.Length()) < std::pair(b.cause, -b.times.Length());
     });
     return found;

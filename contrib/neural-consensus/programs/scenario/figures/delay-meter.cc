@@ -62,17 +62,17 @@ DelayMeter::OnArrival(uint32_t observer, const detection::PeerArrival& arrival)
 void
 DelayMeter::Describe(ConsensusTopology& topology)
 {
-    detection::Nanos slowest{};
-    detection::Nanos spread{};
+    Nanos slowest{};
+    Nanos spread{};
     Time usual;
     for (auto& entry : m_roundTrips)
     {
-        std::vector<detection::Nanos>& times = entry.second;
+        std::vector<Nanos>& times = entry.second;
         if (times.size() < LEAST_ROUND_TRIPS)
         {
             continue;
         }
-        std::sort(times.begin(), times.end());
+        std::ranges::sort(times);
         const auto percentile = [&times](std::size_t p) {
             return times[(times.size() - 1) * p / 100];
         };
@@ -84,7 +84,7 @@ DelayMeter::Describe(ConsensusTopology& topology)
         // The deviation of a normal distribution, which a rare search for a route does not inflate.
         spread = std::max(spread, (percentile(84) - percentile(16)) / 2);
     }
-    if (slowest > detection::Nanos{})
+    if (slowest > Nanos{})
     {
         // The variances of both directions add up.
         topology.SetDelay(ToTime(slowest / 2),

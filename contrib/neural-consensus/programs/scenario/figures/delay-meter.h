@@ -33,9 +33,9 @@ class DelayMeter
   private:
     void OnArrival(uint32_t observer, const detection::PeerArrival& arrival);
 
-    std::map<ObserverPair, std::vector<detection::Nanos>> m_roundTrips;
-    uint32_t m_lasting{0};          //!< faults
-    detection::Nanos m_calmSince{}; //!< the end of the last one
+    std::map<ObserverPair, std::vector<Nanos>> m_roundTrips;
+    uint32_t m_lasting{0}; //!< faults
+    Nanos m_calmSince{};   //!< the end of the last one
 };
 
 } // namespace ns3

@@ -13,7 +13,6 @@ namespace ns3
 namespace
 {
 
-using faults::Nanos;
 using judge::TimeSet;
 using judge::TimeSpan;
 

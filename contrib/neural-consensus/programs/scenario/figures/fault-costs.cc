@@ -12,8 +12,6 @@ namespace ns3
 namespace
 {
 
-using faults::Nanos;
-
 /** Which fault each moment counts for. */
 class Claims
 {

@@ -14,7 +14,7 @@ struct FaultCost
 {
     uint64_t requests{0};
     uint64_t late{0}; //!< of them, those that failed or waited over the latency limit
-    faults::Nanos longestWait{};
+    Nanos longestWait{};
 };
 
 /**

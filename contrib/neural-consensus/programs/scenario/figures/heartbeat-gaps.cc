@@ -26,7 +26,7 @@ HeartbeatGaps::Listen(Ptr<HeartbeatMonitor> monitor)
 {
     const uint32_t observer = HostIdOf(monitor->GetNode());
     const auto start = [this, observer, peers = monitor->GetWatched()](uint32_t, bool isUp) {
-        const faults::Nanos now = ToNanos(Simulator::Now());
+        const Nanos now = ToNanos(Simulator::Now());
         for (std::size_t i = 0; isUp && i < peers.size(); ++i)
         {
             m_received.try_emplace({peers[i], observer}, Received{now, now});
@@ -45,7 +45,7 @@ HeartbeatGaps::Listen(Ptr<HeartbeatMonitor> monitor)
 void
 HeartbeatGaps::EndGaps(neural::Path path, Received& last, bool isReply)
 {
-    const faults::Nanos now = ToNanos(Simulator::Now());
+    const Nanos now = ToNanos(Simulator::Now());
     if (now - last.anything >= m_shortest)
     {
         m_gaps[path].Add({last.anything, now});

@@ -25,15 +25,15 @@ class HeartbeatGaps
     /** What one observer has last received from one peer. */
     struct Received
     {
-        faults::Nanos anything{};
-        faults::Nanos reply{};
+        Nanos anything{};
+        Nanos reply{};
     };
 
     void Listen(Ptr<HeartbeatMonitor> monitor);
     void EndGaps(neural::Path path, Received& last, bool isReply);
 
     const std::vector<ObserverPair>& m_watched;
-    faults::Nanos m_shortest;
+    Nanos m_shortest;
     std::map<neural::Path, Received> m_received; //!< of the observers that have started
     std::map<neural::Path, judge::TimeSet> m_gaps;
     std::map<neural::Path, judge::TimeSet> m_briefGaps;

@@ -78,7 +78,7 @@ SpellsOf(const std::vector<IncidentEvent>& events, std::chrono::nanoseconds end)
             }
         }
     }
-    std::stable_sort(spells.begin(), spells.end(), [](const auto& a, const auto& b) {
+    std::ranges::stable_sort(spells, [](const auto& a, const auto& b) {
         return a.incident.span.start < b.incident.span.start;
     });
     return spells;

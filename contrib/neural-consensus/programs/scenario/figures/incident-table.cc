@@ -77,7 +77,7 @@ CountsOf(const IncidentTable& table)
         counts.congested += spell.isCongested ? 1 : 0;
         counts.falseIncidents += spell.isBaseless ? 1 : 0;
         counts.falseTime += spell.FalseTime();
-        counts.overstay += spell.isBaseless ? faults::Nanos{} : spell.FalseTime();
+        counts.overstay += spell.isBaseless ? Nanos{} : spell.FalseTime();
         ++counts.openings;
     }
     return counts;
@@ -87,7 +87,7 @@ IncidentTable
 TableOf(const std::string& detector,
         std::vector<IncidentEvent> events,
         const judge::ClusterTruth& truth,
-        faults::Nanos end)
+        Nanos end)
 {
     while (!events.empty() && ToNanos(events.back().time) > end)
     {

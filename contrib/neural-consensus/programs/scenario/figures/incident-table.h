@@ -18,7 +18,7 @@ struct JudgedSpell : judge::JudgedIncident
     uint32_t addedTimes{0}; //!< likewise
 
     /** @return for how long it was open as a false incident, or has outlasted its cause */
-    faults::Nanos FalseTime() const
+    Nanos FalseTime() const
     {
         return isBaseless ? open.Length() : std::min(overstay, open.Length());
     }
@@ -44,10 +44,10 @@ struct DiagnosisCounts
     std::size_t right{0};          //!< openings that are right, or repeat a right one
     std::size_t partlyRight{0};    //!< openings
     std::size_t falseIncidents{0}; //!< openings that nothing explains
-    faults::Nanos falseTime{};     //!< of all openings, summed up
+    Nanos falseTime{};             //!< of all openings, summed up
     std::size_t congested{0};      //!< openings that congestion or natural slowness explains
     std::size_t openings{0};
-    faults::Nanos overstay{}; //!< the part of `falseTime` in which incidents outlasted their causes
+    Nanos overstay{}; //!< the part of `falseTime` in which incidents outlasted their causes
 };
 
 /** @return by its place in the log, the best outcome of each fault that can be missed */
@@ -64,7 +64,7 @@ DiagnosisCounts CountsOf(const IncidentTable& table);
 IncidentTable TableOf(const std::string& detector,
                       std::vector<IncidentEvent> events,
                       const judge::ClusterTruth& truth,
-                      faults::Nanos end);
+                      Nanos end);
 
 } // namespace ns3
 

@@ -27,7 +27,7 @@ Summarise(std::vector<double> delays)
     {
         squares += (delay - mean) * (delay - mean);
     }
-    std::sort(delays.begin(), delays.end());
+    std::ranges::sort(delays);
     return {Seconds(delays[(delays.size() - 1) * 99 / 100]), Seconds(std::sqrt(squares / count))};
 }
 
@@ -36,13 +36,13 @@ Summarise(std::vector<double> delays)
 void
 PathWatch::UnderWay::Send(uint64_t sequence, judge::PathPackets& packets)
 {
-    const faults::Nanos now = ToNanos(Simulator::Now());
+    const Nanos now = ToNanos(Simulator::Now());
     m_sent[sequence % m_sent.size()] = {sequence, now};
     packets.AddSent(now);
 }
 
 std::optional<neural::TimeSpan>
-PathWatch::UnderWay::Arrive(uint64_t sequence, faults::Nanos waited, judge::PathPackets& packets)
+PathWatch::UnderWay::Arrive(uint64_t sequence, Nanos waited, judge::PathPackets& packets)
 {
     if (auto& [expected, sentAt] = m_sent[sequence % m_sent.size()];
         expected == sequence && sequence != 0)
@@ -177,7 +177,7 @@ PathWatch::Delay(const faults::FaultHistory& history,
         {
             if (flight.start >= run.start && !disturbed.Overlaps(flight))
             {
-                delays.push_back(std::chrono::duration<double>(flight.Length()).count());
+                delays.push_back(InSeconds(flight.Length()));
             }
         }
         if (delays.size() >= LEAST_HEARTBEATS)

@@ -50,12 +50,12 @@ class PathWatch
         void Send(uint64_t sequence, judge::PathPackets& packets);
         /** @return from its sending to its arrival, if the packet was expected */
         std::optional<neural::TimeSpan> Arrive(uint64_t sequence,
-                                               faults::Nanos waited,
+                                               Nanos waited,
                                                judge::PathPackets& packets);
 
       private:
         //! Sequence and time of sending, by the sequence modulo the size; 0 after the arrival
-        std::array<std::pair<uint64_t, faults::Nanos>, 64> m_sent{};
+        std::array<std::pair<uint64_t, Nanos>, 64> m_sent{};
     };
 
     struct Record

@@ -31,7 +31,7 @@ WatchedPaths(const ClusterObservation& observation)
 void
 TakeReportsOfOracle(const faults::FaultLabeller& labels,
                     const std::set<neural::Path>& watched,
-                    faults::Nanos time,
+                    Nanos time,
                     neural::Reports& reports)
 {
     const faults::FaultOracle oracle(labels);
@@ -158,7 +158,7 @@ RunDiagnosis::EventsOfOracle(const faults::FaultLabeller& labels, neural::TimeSp
 }
 
 judge::RemovedTimes
-RunDiagnosis::RemovedUntil(faults::Nanos end) const
+RunDiagnosis::RemovedUntil(Nanos end) const
 {
     judge::RemovedTimes removed;
     for (uint32_t server = 1; server <= m_observation.Monitors().size(); ++server)

@@ -41,7 +41,7 @@ class RunDiagnosis
                                                neural::TimeSpan run) const;
 
   private:
-    judge::RemovedTimes RemovedUntil(faults::Nanos end) const;
+    judge::RemovedTimes RemovedUntil(Nanos end) const;
     void OnMembership(uint32_t server, const MembershipChange& change);
     std::vector<IncidentEvent> EventsOfOracle(const faults::FaultLabeller& labels,
                                               neural::TimeSpan run) const;

@@ -85,10 +85,9 @@ RunQos::Write(const std::string& path, const std::vector<DetectorRequest>& detec
         const auto sent = m_record.heartbeats.find(pair);
         for (const std::string& detector : m_detectors)
         {
-            const auto asked =
-                std::find_if(detectors.begin(), detectors.end(), [&](const DetectorRequest& each) {
-                    return each.label == detector;
-                });
+            const auto asked = std::ranges::find_if(detectors, [&](const DetectorRequest& each) {
+                return each.label == detector;
+            });
             detection::QosReport report = Of(detector, pair);
             report.detectionTimes = detection::MeasureQos(m_record.MindOf(detector, pair),
                                                           silent,
@@ -127,7 +126,7 @@ RunQos::WriteMistakes(const std::string& path) const
                             ToTime(mistake.start + mistake.duration)});
         }
     }
-    std::stable_sort(rows.begin(), rows.end(), [](const Row& a, const Row& b) {
+    std::ranges::stable_sort(rows, [](const Row& a, const Row& b) {
         return std::tie(a.start, a.pair) < std::tie(b.start, b.pair);
     });
     AtomicFile file(path);

@@ -26,7 +26,7 @@ Summarise(std::vector<Time> times, std::size_t observers)
     notice.noticed = times.size();
     if (!times.empty())
     {
-        std::sort(times.begin(), times.end());
+        std::ranges::sort(times);
         notice.first = times.front();
         notice.median = times[(times.size() - 1) / 2];
     }
@@ -35,15 +35,12 @@ Summarise(std::vector<Time> times, std::size_t observers)
 
 /** @return the changes of mind in [start, end), after the last one before them */
 std::vector<SuspicionChange>
-ChangesDuring(const std::vector<SuspicionChange>& mind,
-              detection::Nanos start,
-              detection::Nanos end)
+ChangesDuring(const std::vector<SuspicionChange>& mind, Nanos start, Nanos end)
 {
-    const auto firstFrom = [&mind](detection::Nanos time) {
-        return std::partition_point(
-            mind.begin(),
-            mind.end(),
-            [time](const SuspicionChange& change) { return change.time < time; });
+    const auto firstFrom = [&mind](Nanos time) {
+        return std::ranges::partition_point(mind, [time](const SuspicionChange& change) {
+            return change.time < time;
+        });
     };
     const auto first = firstFrom(start);
     return {first == mind.begin() ? first : std::prev(first), firstFrom(end)};
@@ -51,13 +48,11 @@ ChangesDuring(const std::vector<SuspicionChange>& mind,
 
 /** @return whether a suspicion from before `start` stands until `end` */
 bool
-SuspectsThroughout(const std::vector<SuspicionChange>& mind,
-                   detection::Nanos start,
-                   detection::Nanos end)
+SuspectsThroughout(const std::vector<SuspicionChange>& mind, Nanos start, Nanos end)
 {
     const std::vector<SuspicionChange> changes = ChangesDuring(mind, start, end);
     return !changes.empty() && changes.front().time < start &&
-           std::all_of(changes.begin(), changes.end(), std::mem_fn(&SuspicionChange::suspected));
+           std::ranges::all_of(changes, std::mem_fn(&SuspicionChange::suspected));
 }
 
 /** A link concerns both of its ends, whichever way it is hurt; other faults a node's observers. */
@@ -68,7 +63,7 @@ Concerns(const faults::FaultRecord& fault, ObserverPair pair)
         return pair == ObserverPair{link.from, link.to} || pair == ObserverPair{link.to, link.from};
     };
     return fault.links.empty() ? pair.second == fault.node
-                               : std::any_of(fault.links.begin(), fault.links.end(), joinsPair);
+                               : std::ranges::any_of(fault.links, joinsPair);
 }
 
 bool
@@ -202,7 +197,7 @@ RunSummary::GetIncidents() const
 const IncidentTable*
 RunSummary::DiagnosisOf(const std::string& detector) const
 {
-    const auto table = std::find_if(m_incidents.begin(), m_incidents.end(), [&](const auto& each) {
+    const auto table = std::ranges::find_if(m_incidents, [&](const auto& each) {
         return each.detector == detector;
     });
     return table == m_incidents.end() ? nullptr : &*table;
@@ -288,11 +283,11 @@ RunSummary::JudgeFault(std::size_t place)
 }
 
 /** @param cutOff after which the observer's mind does not count */
-std::optional<detection::Nanos>
+std::optional<Nanos>
 RunSummary::TimeToSuspicion(const faults::FaultRecord& fault,
                             ObserverPair pair,
                             const std::vector<SuspicionChange>& mind,
-                            detection::Nanos cutOff) const
+                            Nanos cutOff) const
 {
     const auto start = fault.span.start;
     const auto end = std::min(fault.span.end.value_or(cutOff) - fault.endLag, cutOff);
@@ -303,37 +298,35 @@ RunSummary::TimeToSuspicion(const faults::FaultRecord& fault,
     const std::vector<SuspicionChange> changes = ChangesDuring(mind, start, end);
     if (faults::Describe(fault.kind).isUnreachable)
     {
-        const auto qos = detection::MeasureQos(changes, {{start, end}}, detection::Nanos(0), end);
+        const auto qos = detection::MeasureQos(changes, {{start, end}}, Nanos(0), end);
         return qos.detectionTimes.empty() ? std::nullopt : qos.detectionTimes.front();
     }
-    const detection::Nanos grace = ToNanos(m_qos.GetSpan().grace);
-    const auto isDueToAnother = [&](detection::Nanos time) {
-        return std::any_of(m_log.faults.begin(), m_log.faults.end(), [&](const auto& other) {
+    const Nanos grace = ToNanos(m_qos.GetSpan().grace);
+    const auto isDueToAnother = [&](Nanos time) {
+        return std::ranges::any_of(m_log.faults, [&](const auto& other) {
             return other.span.start <= time && time <= other.span.end.value_or(time) + grace &&
                    TakesOver(other, fault, pair);
         });
     };
-    const auto first =
-        std::find_if(changes.begin(), changes.end(), [&](const SuspicionChange& change) {
-            return change.suspected && change.time >= start && !isDueToAnother(change.time);
-        });
+    const auto first = std::ranges::find_if(changes, [&](const SuspicionChange& change) {
+        return change.suspected && change.time >= start && !isDueToAnother(change.time);
+    });
     return first == changes.end() ? std::nullopt : std::make_optional(first->time - start);
 }
 
 /** @return when the observer is next down, which may be at once, or else the end of the run */
-detection::Nanos
-RunSummary::RunsUntil(uint32_t observer, detection::Nanos from) const
+Nanos
+RunSummary::RunsUntil(uint32_t observer, Nanos from) const
 {
-    const detection::Nanos end = ToNanos(m_qos.GetSpan().end);
+    const Nanos end = ToNanos(m_qos.GetSpan().end);
     const auto downs = m_downs.find(observer);
     if (downs == m_downs.end())
     {
         return end;
     }
     const std::vector<judge::TimeSpan>& spans = downs->second.Spans();
-    const auto next = std::partition_point(spans.begin(), spans.end(), [from](const auto& span) {
-        return span.end <= from;
-    });
+    const auto next =
+        std::ranges::partition_point(spans, [from](const auto& span) { return span.end <= from; });
     return next == spans.end() ? end : std::max(next->start, from);
 }
 
@@ -342,14 +335,14 @@ FaultNotice
 RunSummary::Notice(const FaultOutcome& outcome, const std::string& detector) const
 {
     const faults::FaultRecord& fault = outcome.fault;
-    const detection::Nanos start = fault.span.start;
+    const Nanos start = fault.span.start;
     std::vector<Time> times;
     std::size_t observers = 0;
     for (const auto& pair : outcome.pairs)
     {
         const auto& mind = m_record.MindOf(detector, pair);
-        const detection::Nanos cutOff = RunsUntil(pair.first, start);
-        const detection::Nanos end = std::min(fault.span.end.value_or(cutOff), cutOff);
+        const Nanos cutOff = RunsUntil(pair.first, start);
+        const Nanos end = std::min(fault.span.end.value_or(cutOff), cutOff);
         if (cutOff <= start || SuspectsThroughout(mind, start, std::max(end - fault.endLag, start)))
         {
             continue;
@@ -365,15 +358,14 @@ RunSummary::Notice(const FaultOutcome& outcome, const std::string& detector) con
 }
 
 /** @return when the pair is next kept from seeing each other, `from` where it is so then */
-detection::Nanos
-RunSummary::UndisturbedUntil(ObserverPair pair, detection::Nanos from) const
+Nanos
+RunSummary::UndisturbedUntil(ObserverPair pair, Nanos from) const
 {
     const auto& excused = m_qos.ExcusedOf(pair);
-    const auto next =
-        std::partition_point(excused.begin(), excused.end(), [from](const auto& time) {
-            return time.end && *time.end <= from;
-        });
-    const detection::Nanos end = ToNanos(m_qos.GetSpan().end);
+    const auto next = std::ranges::partition_point(excused, [from](const auto& time) {
+        return time.end && *time.end <= from;
+    });
+    const Nanos end = ToNanos(m_qos.GetSpan().end);
     return next == excused.end() ? end : std::clamp(next->start, from, end);
 }
 
@@ -416,7 +408,7 @@ RunSummary::JudgeClass(FaultOutcome& outcome, const std::string& detector) const
     for (const ObserverPair& pair : outcome.pairs)
     {
         const auto reports = m_reports.During(detector, pair, start, end);
-        const auto first = std::find_if(reports.begin(), reports.end(), isNewAndRight);
+        const auto first = std::ranges::find_if(reports, isNewAndRight);
         if (first != reports.end())
         {
             times.push_back(first->start - start);
@@ -452,7 +444,7 @@ RunSummary::CountMistakesOfImpaired(const std::string& detector) const
         for (const ObserverPair& pair : outcome.pairs)
         {
             const auto& mistakes = m_qos.Of(detector, pair).mistakes;
-            for (auto at = std::partition_point(mistakes.begin(), mistakes.end(), isEarlier);
+            for (auto at = std::ranges::partition_point(mistakes, isEarlier);
                  at != mistakes.end() && span.Contains(at->start);
                  ++at)
             {

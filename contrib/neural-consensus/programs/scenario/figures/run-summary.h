@@ -115,13 +115,12 @@ class RunSummary
     void JudgeFault(std::size_t place);
     std::size_t CountMistakesOfImpaired(const std::string& detector) const;
     DetectorOutcome JudgeDetector(const std::string& detector) const;
-    std::optional<detection::Nanos> TimeToSuspicion(
-        const faults::FaultRecord& fault,
-        ObserverPair pair,
-        const std::vector<detection::SuspicionChange>& mind,
-        detection::Nanos cutOff) const;
-    detection::Nanos RunsUntil(uint32_t observer, detection::Nanos from) const;
-    detection::Nanos UndisturbedUntil(ObserverPair pair, detection::Nanos from) const;
+    std::optional<Nanos> TimeToSuspicion(const faults::FaultRecord& fault,
+                                         ObserverPair pair,
+                                         const std::vector<detection::SuspicionChange>& mind,
+                                         Nanos cutOff) const;
+    Nanos RunsUntil(uint32_t observer, Nanos from) const;
+    Nanos UndisturbedUntil(ObserverPair pair, Nanos from) const;
     FaultNotice Notice(const FaultOutcome& outcome, const std::string& detector) const;
     FaultNotice NoticeOfEnd(const FaultOutcome& outcome, const std::string& detector) const;
     void JudgeClass(FaultOutcome& outcome, const std::string& detector) const;

@@ -43,17 +43,17 @@ FitToLifetimes(faults::FaultLog& log, const ApplicationContainer& servers)
         std::erase_if(log.faults, isLate);
         std::erase_if(log.downs, isLate);
     }
-    const faults::Nanos first = ToNanos(FirstStart(servers));
+    const Nanos first = ToNanos(FirstStart(servers));
     for (uint32_t id = 1; id <= servers.GetN(); ++id)
     {
-        faults::Nanos start = ToNanos(FirstStart(ApplicationContainer(servers.Get(id - 1))));
+        Nanos start = ToNanos(FirstStart(ApplicationContainer(servers.Get(id - 1))));
         for (const faults::DownSpan& down : log.downs) // those of one server must not overlap
         {
             start = down.node == id ? std::min(start, down.span.start) : start;
         }
         if (start > first)
         {
-            log.downs.insert(log.downs.begin(), {{faults::Nanos{}, start}, id, false, {}});
+            log.downs.insert(log.downs.begin(), {{Nanos{}, start}, id, false, {}});
         }
     }
 }

@@ -22,31 +22,31 @@ constexpr uint32_t LEAST_LOST = 10;
 
 /** @return the length of a time, less each fault, partition, stall and full queue of the pair in it
  */
-faults::Nanos
+Nanos
 TimeUnexplained(ObserverPair pair,
-                faults::Nanos from,
-                faults::Nanos until,
+                Nanos from,
+                Nanos until,
                 const faults::FaultLog& log,
                 const RunSetting& setting)
 {
     const auto isEnd = [pair](uint32_t node) { return node == pair.first || node == pair.second; };
     const auto isPath = [&](faults::Cut link) { return isEnd(link.from) && isEnd(link.to); };
-    faults::Nanos left = until - from;
+    Nanos left = until - from;
     const auto explain = [&](const auto& trouble, bool isOnPath = false) {
         const auto overlap =
             std::min(until, trouble.span.end.value_or(until)) - std::max(from, trouble.span.start);
-        left -= std::max(overlap, faults::Nanos{}) * (isOnPath || isEnd(trouble.node) ? 1 : 0);
+        left -= std::max(overlap, Nanos{}) * (isOnPath || isEnd(trouble.node) ? 1 : 0);
     };
     for (const faults::FaultRecord& fault : log.faults)
     {
-        explain(fault, std::any_of(fault.links.begin(), fault.links.end(), isPath));
+        explain(fault, std::ranges::any_of(fault.links, isPath));
     }
-    std::for_each(log.downs.begin(), log.downs.end(), explain);
-    std::for_each(setting.stalls.begin(), setting.stalls.end(), explain);
+    std::ranges::for_each(log.downs, explain);
+    std::ranges::for_each(setting.stalls, explain);
     for (const judge::Congestion& queue : setting.congestion)
     {
         if (queue.cause == judge::Congestion::Cause::QUEUE &&
-            (isEnd(queue.server) || queue.paths.count({pair.second, pair.first}) > 0))
+            (isEnd(queue.server) || queue.paths.contains({pair.second, pair.first})))
         {
             left -= queue.times.Within({from, until}).Length();
         }
@@ -91,7 +91,7 @@ UnexplainedSilences::UnexplainedSilences(const ApplicationContainer& servers,
 void
 UnexplainedSilences::OnSent(ObserverPair pair)
 {
-    const faults::Nanos now = ToNanos(Simulator::Now());
+    const Nanos now = ToNanos(Simulator::Now());
     Silence& silence = m_open[pair];
     if (now - silence.last > m_shortest)
     {
@@ -115,16 +115,16 @@ UnexplainedSilences::End(ObserverPair pair)
 void
 UnexplainedSilences::AddNote(const faults::FaultLog& log, const RunSpan& span, RunSetting& setting)
 {
-    std::for_each(m_open.begin(), m_open.end(), [this](const auto& open) { End(open.first); });
-    std::stable_sort(m_long.begin(), m_long.end(), [](const auto& a, const auto& b) {
+    std::ranges::for_each(m_open, [this](const auto& open) { End(open.first); });
+    std::ranges::stable_sort(m_long, [](const auto& a, const auto& b) {
         return a.second.first < b.second.first;
     });
     std::set<ObserverPair> pairs;
     std::ostringstream first;
     for (const auto& [pair, silence] : m_long)
     {
-        const faults::Nanos from = std::max(silence.first, ToNanos(span.begin));
-        const faults::Nanos left = TimeUnexplained(pair, from, silence.last, log, setting);
+        const Nanos from = std::max(silence.first, ToNanos(span.begin));
+        const Nanos left = TimeUnexplained(pair, from, silence.last, log, setting);
         if (left >= m_shortest && pairs.insert(pair).second && pairs.size() == 1)
         {
             first << std::fixed << std::setprecision(1) << "server " << pair.first

@@ -30,8 +30,8 @@ class UnexplainedSilences
     /** The heartbeats and messages on a path since the last one that arrived. */
     struct Silence
     {
-        faults::Nanos first{};
-        faults::Nanos last{};
+        Nanos first{};
+        Nanos last{};
         uint32_t sent{0};
     };
 
@@ -39,7 +39,7 @@ class UnexplainedSilences
     void End(ObserverPair pair);
 
     uint32_t m_servers;
-    faults::Nanos m_shortest; //!< silence that counts
+    Nanos m_shortest; //!< silence that counts
     std::map<ObserverPair, Silence> m_open;
     std::vector<std::pair<ObserverPair, Silence>> m_long;
 };

@@ -18,14 +18,14 @@ WritesOf(const RunRecord& record)
             writes.push_back(ToTime(request.call + request.waited));
         }
     });
-    std::sort(writes.begin(), writes.end());
+    std::ranges::sort(writes);
     return writes;
 }
 
 WritePause
 LongestPause(const std::vector<Time>& writes, Time start, Time until)
 {
-    const auto after = std::upper_bound(writes.begin(), writes.end(), start);
+    const auto after = std::ranges::upper_bound(writes, start);
     Time last = after == writes.begin() ? start : *std::prev(after);
     WritePause longest{last, Time(0)};
     for (auto write = after; write != writes.end() && *write < until; ++write)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "adapt-advice.h"
 
+#include "model/codec/format.h"
 #include "model/detector/neural/resolved-detector.h"
 #include "model/detector/neural/shipped-file.h"
 #include "programs/scenario/figures/cluster-figures.h"
@@ -48,9 +49,9 @@ OptionsOf(const detection::DetectorSpec& spec, const std::string& model)
     const bool isDefault = file == neural::NameOfShippedFile(neural::ModelFileIn(spec.name));
     const std::string name = isDefault ? spec.name : file;
     std::string options = name == "neural" ? "" : ShellOption("model", name);
-    for (const auto& [key, attribute] : {std::pair{"false-alarms", "FalseAlarms"},
+    for (const auto& [key, attribute] : {std::pair{"wrong-reports", "FalseAlarms"},
                                          {"forecast", "Forecast"},
-                                         {"mistakes", "Mistakes"},
+                                         {"false-positives", "Mistakes"},
                                          {"timeout", "HardTimeout"}})
     {
         if (const auto given = spec.parameters.find(key); given != spec.parameters.end())
@@ -79,7 +80,7 @@ UnusedModelFile()
     std::error_code ignored;
     for (int number = 2; std::filesystem::exists(file, ignored); ++number)
     {
-        file = "results/adapted-" + std::to_string(number) + ".ncm";
+        file = Format("results/adapted-{}.ncm", number);
     }
     return file;
 }
@@ -87,8 +88,8 @@ UnusedModelFile()
 bool
 IsSlownessMostlyFalse(const IncidentTable& table)
 {
-    faults::Nanos open{};
-    faults::Nanos falseTime{};
+    Nanos open{};
+    Nanos falseTime{};
     for (const JudgedSpell& spell : table.spells)
     {
         if (neural::HasCause(spell.incident.failureClass))

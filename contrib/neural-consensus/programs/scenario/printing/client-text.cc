@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "client-text.h"
 
+#include "model/codec/format.h"
 #include "programs/files/row-writer.h"
 #include "programs/files/short-words.h"
 
 #include <algorithm>
-#include <format>
 #include <vector>
 
 namespace ns3
@@ -38,7 +38,7 @@ NoteOnWorstClient(const std::map<uint32_t, ClientFigures>& clients)
     {
         return "";
     }
-    return std::format(
+    return Format(
         "Client {} fared far worse than the others, see clients.csv. In this run: "
         "it lost {:.0f} % of its time and gave up {}, where a typical "
         "other one lost {:.0f} %",

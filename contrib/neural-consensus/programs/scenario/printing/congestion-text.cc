@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "congestion-text.h"
 
+#include "model/codec/format.h"
 #include "model/codec/text-values.h"
 #include "model/environment/host/nanos.h"
 #include "plain-words.h"
@@ -25,7 +26,7 @@ TargetOf(const judge::Congestion& queue, neural::TimeSpan span)
     {
         if (times.Overlaps(span))
         {
-            paths.push_back(std::to_string(path.from) + ">" + std::to_string(path.to));
+            paths.push_back(Format("{}>{}", path.from, path.to));
         }
     }
     return queue.server != 0 ? std::to_string(queue.server) : codec::Join(paths, "/");
@@ -99,9 +100,9 @@ NoteOn(const judge::Congestion& longest, std::size_t others)
                        ", with waits of up to " + RoundedSeconds(ToTime(longest.longestWait));
     if (longest.heartbeatShare >= LARGE_SHARE)
     {
-        note += ". The detectors' heartbeats were " +
-                std::to_string(std::lround(100 * longest.heartbeatShare)) +
-                " % of the bytes that waited: a longer --ns3::HeartbeatMonitor::Interval helps";
+        note += Format(". The detectors' heartbeats were {} % of the bytes that waited: a "
+                       "longer --ns3::HeartbeatMonitor::Interval helps",
+                       std::lround(100 * longest.heartbeatShare));
     }
     if (others > 0)
     {
@@ -116,7 +117,7 @@ std::vector<std::string>
 NotesOnCongestion(const std::vector<judge::Congestion>& congestion, bool explainsIncidents)
 {
     std::vector<std::string> notes;
-    faults::Nanos longestNoted{};
+    Nanos longestNoted{};
     for (auto first = congestion.begin(); first != congestion.end();)
     {
         const auto next = std::find_if(first, congestion.end(), [&](const judge::Congestion& each) {
@@ -138,7 +139,7 @@ void
 WriteCongestion(std::ostream& out, const std::vector<judge::Congestion>& congestion)
 {
     constexpr std::array CAUSES{"queue", "load", "network", "writes"};
-    std::multimap<faults::Nanos, std::string> rows;
+    std::multimap<Nanos, std::string> rows;
     for (const judge::Congestion& queue : congestion)
     {
         const char* resource = queue.cause == judge::Congestion::Cause::DISK ? "disk"

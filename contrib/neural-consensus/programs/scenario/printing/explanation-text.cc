@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "explanation-text.h"
 
+#include "model/codec/format.h"
 #include "model/codec/text-values.h"
 #include "programs/files/row-writer.h"
 #include "programs/judge/incident-claims.h"
 
 #include <cmath>
-#include <format>
 #include <ranges>
 #include <utility>
 
@@ -59,7 +59,7 @@ WriteExplanationsOf(std::ostream& out,
 std::string
 FormatFigure(double figure)
 {
-    return std::isnan(figure) ? "" : std::format("{:.5g}", figure);
+    return std::isnan(figure) ? "" : Format("{:.5g}", figure);
 }
 
 void
@@ -71,11 +71,11 @@ PrintExplanations(std::ostream& out, const IncidentTable& table, std::size_t row
         const neural::Incident& incident = judged.incident;
         if (!incident.explanations.empty())
         {
-            out << std::format("{}  {} s, {} (confidence {:.0f} %)\n",
-                               std::exchange(title, ""),
-                               judge::InTenths(incident.known),
-                               neural::Describe(incident),
-                               100 * incident.confidence);
+            out << Format("{}  {} s, {} (confidence {:.0f} %)\n",
+                          std::exchange(title, ""),
+                          judge::InTenths(incident.known),
+                          neural::Describe(incident),
+                          100 * incident.confidence);
         }
         for (const neural::Explanation& each : incident.explanations)
         {
@@ -118,15 +118,15 @@ WriteClusterScores(std::ostream& out, const std::vector<IncidentTable>& tables)
     {
         for (const ScoreEvent& each : table.scores)
         {
-            out << std::format("{},{},{},{}{},{},{:.4g},{:.4g}\n",
-                               FormatFileTime(each.time),
-                               FormatFileText(table.detector),
-                               each.isOfLie ? "byzantine" : "slow",
-                               each.server,
-                               each.peer == 0 ? "" : std::format("-{}", each.peer),
-                               neural::FailureCauseName(each.cause),
-                               each.score,
-                               each.threshold);
+            out << Format("{},{},{},{}{},{},{:.4g},{:.4g}\n",
+                          FormatFileTime(each.time),
+                          FormatFileText(table.detector),
+                          each.isOfLie ? "byzantine" : "slow",
+                          each.server,
+                          each.peer == 0 ? "" : Format("-{}", each.peer),
+                          neural::FailureCauseName(each.cause),
+                          each.score,
+                          each.threshold);
         }
     }
 }

@@ -33,12 +33,6 @@ namespace
 
 using Json = nlohmann::ordered_json;
 
-double
-InSeconds(faults::Nanos time)
-{
-    return std::chrono::duration<double>(time).count();
-}
-
 /** @param outcomes of the faults that are scored, by their places */
 void
 AddDiagnosis(const FaultRow& row, const std::map<std::size_t, std::string>& outcomes, Json& cells)

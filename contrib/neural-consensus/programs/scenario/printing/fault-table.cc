@@ -57,14 +57,14 @@ NewLeaderAfter(const FaultOutcome& outcome, const ClusterOutages* outages)
     {
         return NOTHING;
     }
-    const faults::Nanos delay = failover->start + failover->Length() - outcome.fault.span.start;
+    const Nanos delay = failover->start + failover->Length() - outcome.fault.span.start;
     return (failover->isDone ? "" : "none in ") + RoundedSeconds(ToTime(delay));
 }
 
 IncidentCells
-CellsWithoutIncident(const FaultOutcome& outcome, faults::Nanos end)
+CellsWithoutIncident(const FaultOutcome& outcome, Nanos end)
 {
-    const faults::Nanos start = outcome.fault.span.start;
+    const Nanos start = outcome.fault.span.start;
     if (!outcome.expectedClass.empty() && judge::IsCutShort(outcome.fault, start, end))
     {
         return {{start, start}, "the run ended first", "", "It began in the last 5 s of the run."};
@@ -140,7 +140,7 @@ RowsOfFaults(const std::vector<FaultOutcome>& faults, const FaultColumns& column
         row.incidents.push_back(std::move(each));
         rows.push_back(std::move(row));
     }
-    std::stable_sort(rows.begin(), rows.end(), [](const FaultRow& a, const FaultRow& b) {
+    std::ranges::stable_sort(rows, [](const FaultRow& a, const FaultRow& b) {
         return a.start < b.start;
     });
     return rows;

@@ -17,14 +17,14 @@ struct FaultColumns
     std::string detector;                       //!< label of the one whose suspicions are timed
     const IncidentTable* diagnosis{nullptr};    //!< of that detector
     const ClusterOutages* outages{nullptr};     //!< of a protocol with a leader
-    faults::Nanos end{};                        //!< of the run
+    Nanos end{};                                //!< of the run
     std::span<const FaultOutcome> partitions{}; //!< that the network has made by itself
 };
 
 /** A fault with what became of it, or an incident without a fault. A cell with nothing is "-". */
 struct FaultRow
 {
-    faults::Nanos start{};
+    Nanos start{};
     std::optional<std::size_t> place; //!< of the fault in the log
     std::string fault;
     std::string suspected;

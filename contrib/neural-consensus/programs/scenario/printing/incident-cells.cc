@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "incident-cells.h"
 
+#include "model/codec/format.h"
 #include "model/environment/host/nanos.h"
 #include "plain-words.h"
 #include "programs/judge/incident-claims.h"
@@ -57,7 +58,7 @@ CellsOfGroup(const Spells& group)
     const JudgedSpell& first = *group.front();
     uint32_t times = 0;
     std::set<std::size_t> concerns;
-    faults::Nanos open{};
+    Nanos open{};
     for (const JudgedSpell* spell : group)
     {
         times += first.isBaseless || first.isCongested ? 1 : spell->addedTimes;
@@ -107,14 +108,13 @@ CellsOfOneFault(std::size_t place, const Spells& spells, const Misses& misses)
     const auto isUntold = [&told](const judge::JudgedIncident* miss) {
         return !told.Overlaps(miss->incident.span);
     };
-    const auto first = std::find_if(misses.begin(), misses.end(), isUntold);
+    const auto first = std::ranges::find_if(misses, isUntold);
     if (first != misses.end())
     {
         const auto count = std::count_if(first, misses.end(), isUntold);
-        const faults::Nanos from = (*first)->incident.span.start;
+        const Nanos from = (*first)->incident.span.start;
         const std::string start = judge::InTenths(from) + " s";
-        const std::string when = count > 1
-                                     ? " " + std::to_string(count) + " times, first at " + start
+        const std::string when = count > 1 ? Format(" {} times, first at {}", count, start)
                                  : from < told.Hull().end ? " once, at " + start
                                                           : " from " + start + " on";
         rows.push_back(CellsOfMiss(**first, rows.empty() ? "" : when));
@@ -135,7 +135,7 @@ CellsOfDiagnosis(const IncidentTable& table, const std::set<std::size_t>& inject
         for (const std::size_t place : spell.concerns)
         {
             spellsOfFault[place].push_back(&spell);
-            hasFault = hasFault || injected.count(place) > 0;
+            hasFault = hasFault || injected.contains(place);
         }
         if (!hasFault)
         {
@@ -160,15 +160,15 @@ CellsOfDiagnosis(const IncidentTable& table, const std::set<std::size_t>& inject
         for (const std::size_t place : row.IsMissed() ? row.concerns : std::set<std::size_t>())
         {
             missesOfFault[place].push_back(&row);
-            if (injected.count(place) == 0) // a partition that the network has made
+            if (!injected.contains(place)) // a partition that the network has made
             {
                 cells.withoutFault.emplace_back(CellsOfMiss(row, "")).concerns = {place};
             }
         }
     }
-    std::stable_sort(cells.withoutFault.begin(),
-                     cells.withoutFault.end(),
-                     [](const auto& a, const auto& b) { return a.span.start < b.span.start; });
+    std::ranges::stable_sort(cells.withoutFault, [](const auto& a, const auto& b) {
+        return a.span.start < b.span.start;
+    });
     for (const std::size_t place : injected)
     {
         cells.ofFault[place] = CellsOfOneFault(place, spellsOfFault[place], missesOfFault[place]);

@@ -10,15 +10,15 @@ namespace ns3
 /** What one row of the brief form says of the diagnosis. Errors are in capitals. */
 struct IncidentCells
 {
-    neural::TimeSpan span;                //!< from the first spell to the last
-    std::string diagnosis;                //!< with a count, if the row stands for several spells
-    std::string outcome;                  //!< of the first spell, or "false"
-    std::string why;                      //!< it is not right, in sentences
-    std::optional<faults::Nanos> delay{}; //!< from the fault until the first spell was known
-    const char* origin{"not injected"};   //!< for the column of faults, if no fault has the row
-    std::set<std::size_t> concerns{};     //!< the places of its faults in the log
-    faults::Nanos known{};                //!< when the first spell was
-    faults::Nanos open{};                 //!< for how long all spells were
+    neural::TimeSpan span;              //!< from the first spell to the last
+    std::string diagnosis;              //!< with a count, if the row stands for several spells
+    std::string outcome;                //!< of the first spell, or "false"
+    std::string why;                    //!< it is not right, in sentences
+    std::optional<Nanos> delay{};       //!< from the fault until the first spell was known
+    const char* origin{"not injected"}; //!< for the column of faults, if no fault has the row
+    std::set<std::size_t> concerns{};   //!< the places of its faults in the log
+    Nanos known{};                      //!< when the first spell was
+    Nanos open{};                       //!< for how long all spells were
 };
 
 /** The spells and misses of a diagnosis, in rows that say nothing twice. */

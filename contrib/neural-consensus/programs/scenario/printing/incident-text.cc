@@ -2,6 +2,7 @@
 #include "incident-text.h"
 
 #include "explanation-text.h"
+#include "model/codec/format.h"
 #include "model/detector/diagnosis/incident-confidence.h"
 #include "model/environment/host/nanos.h"
 #include "programs/files/print-table.h"
@@ -9,7 +10,6 @@
 #include "programs/files/short-words.h"
 #include "programs/judge/incident-claims.h"
 
-#include <format>
 #include <map>
 #include <set>
 
@@ -30,7 +30,7 @@ TargetOf(const neural::Incident& incident)
     std::string target;
     for (const auto& [low, high] : neural::LinksOf(incident.paths))
     {
-        target += (target.empty() ? "" : "/") + std::to_string(low) + "-" + std::to_string(high);
+        target += Format("{}{}-{}", target.empty() ? "" : "/", low, high);
     }
     return target;
 }
@@ -155,9 +155,9 @@ std::string
 TellOutcomes(const DiagnosisCounts& counts)
 {
     const std::size_t wrong = counts.openings - counts.right - counts.partlyRight;
-    return std::format("{} right", counts.right) +
-           (counts.partlyRight > 0 ? std::format(", {} partly right", counts.partlyRight) : "") +
-           (wrong > 0 ? std::format(", {} wrong", wrong) : "");
+    return Format("{} right", counts.right) +
+           (counts.partlyRight > 0 ? Format(", {} partly right", counts.partlyRight) : "") +
+           (wrong > 0 ? Format(", {} wrong", wrong) : "");
 }
 
 std::string
@@ -213,7 +213,7 @@ PrintIncidents(std::ostream& out, const IncidentTable& table)
     {
         out << "Openings that congestion explains: " << counts.congested << '\n';
     }
-    if (counts.falseTime > faults::Nanos{} || counts.falseIncidents > 0)
+    if (counts.falseTime > Nanos{} || counts.falseIncidents > 0)
     {
         out << "Openings that nothing explains: " << counts.falseIncidents << " of "
             << counts.openings << ". False time: " << judge::InTenths(counts.falseTime)

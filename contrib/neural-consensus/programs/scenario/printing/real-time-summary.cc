@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "real-time-summary.h"
 
+#include "model/codec/format.h"
 #include "model/codec/utc-time.h"
 
 #include <cmath>
-#include <cstdio>
 
 namespace ns3
 {
@@ -34,9 +34,7 @@ Milliseconds(const Json& seconds)
     {
         return "-";
     }
-    char text[32];
-    std::snprintf(text, sizeof(text), "%.3f", 1000 * seconds.get<double>());
-    return text;
+    return Format("{:.3f}", 1000 * seconds.get<double>());
 }
 
 } // namespace

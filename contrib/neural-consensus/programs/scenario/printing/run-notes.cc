@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "run-notes.h"
 
+#include "model/codec/format.h"
 #include "model/environment/host/nanos.h"
 #include "plain-words.h"
 
 #include <algorithm>
 #include <cmath>
-#include <format>
 #include <functional>
-#include <sstream>
 
 namespace ns3
 {
@@ -19,10 +18,7 @@ namespace
 std::string
 InSeconds(Time time, int digits = 3)
 {
-    std::ostringstream text;
-    text.precision(digits);
-    text << time.GetSeconds() << " s";
-    return text.str();
+    return Format("{:.{}g} s", time.GetSeconds(), digits);
 }
 
 std::string
@@ -30,9 +26,7 @@ WhyNoLeader(const faults::FaultLog& log, const RunSpan& span, const RunSetting& 
 {
     const Time least = setting.electionTimeoutMin.value_or(Seconds(1));
     const Time most = setting.electionTimeoutMax.value_or(2 * least);
-    if (std::any_of(log.faults.begin(),
-                    log.faults.end(),
-                    std::mem_fn(&faults::FaultRecord::ofNetwork)))
+    if (std::ranges::any_of(log.faults, std::mem_fn(&faults::FaultRecord::ofNetwork)))
     {
         return "the network had no path between servers, see faults.csv";
     }
@@ -102,7 +96,7 @@ NoteFailedTransfers(const std::vector<FailedTransferRecord>& failed,
         return;
     }
     const auto stepDowns =
-        std::count_if(failed.begin(), failed.end(), std::mem_fn(&FailedTransferRecord::stepsDown));
+        std::ranges::count_if(failed, std::mem_fn(&FailedTransferRecord::stepsDown));
     notes.push_back(
         "Leadership transfers failed, and writes waited for them. In this run: " +
         Counted(failed.size(), "failed transfer", "failed transfers") + ", the first by server " +
@@ -118,7 +112,7 @@ WaitedForRetry(const RunRecord& record, const faults::Failover& failover, const 
     {
         return false;
     }
-    const faults::Nanos retry = ToNanos(*setting.retryTimeout);
+    const Nanos retry = ToNanos(*setting.retryTimeout);
     const faults::Span span{failover.start, failover.start + retry};
     bool waited = false;
     record.requests.ForEach([&](const RequestRecord& request) {
@@ -174,7 +168,7 @@ NotesOn(const RunRecord& record,
         return notes;
     }
     const auto leads = [](const StandingRecord& each) { return each.standing.coordinator; };
-    if (std::none_of(record.standings.begin(), record.standings.end(), leads))
+    if (std::ranges::none_of(record.standings, leads))
     {
         return {"No leader was ever elected. Likely cause: " + WhyNoLeader(log, span, setting)};
     }
@@ -230,9 +224,9 @@ NotesOnFaults(const faults::FaultPlan& plan,
     {
         const bool silences = fault.kind == faults::FaultKind::HOST_CRASH ||
                               fault.kind == faults::FaultKind::BLACKOUT;
-        notes.push_back(std::format("The relay with node={} (ns-3's node id {})",
-                                    fault.node != 0 ? fault.node : fault.links.at(0).from,
-                                    fault.target) +
+        notes.push_back(Format("The relay with node={} (ns-3's node id {})",
+                               fault.node != 0 ? fault.node : fault.links.at(0).from,
+                               fault.target) +
                         ", which is no server, had a fault: " + faults::FaultKindName(fault.kind) +
                         (silences ? "" : ", which spares what it relays") + ". In this run: at " +
                         InSeconds(ToTime(fault.span.start), 6));

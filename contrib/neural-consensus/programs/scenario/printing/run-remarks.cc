@@ -28,8 +28,7 @@ NotesOnSlowness(const RunSummary& summary)
     const auto hasCongested = [](const IncidentTable& each) {
         return CountsOf(each).congested > 0;
     };
-    return NotesOnCongestion(setting.congestion,
-                             std::any_of(tables.begin(), tables.end(), hasCongested));
+    return NotesOnCongestion(setting.congestion, std::ranges::any_of(tables, hasCongested));
 }
 
 } // namespace
@@ -68,7 +67,7 @@ Notes(const RunSummary& summary, Floors floors)
         return each.second.detector.decider == neural::Decider::FORECAST;
     };
     if (isEarly && !summary.GetSetting().warmUpHint.empty() &&
-        std::any_of(summary.GetModels().begin(), summary.GetModels().end(), learns))
+        std::ranges::any_of(summary.GetModels(), learns))
     {
         notes.push_back("The neural detector was still learning the network at the first fault. "
                         "For a cluster that has run for a while, use " +

@@ -4,6 +4,7 @@
 #include "fault-rows-json.h"
 #include "fault-table.h"
 #include "incident-text.h"
+#include "model/codec/format.h"
 #include "model/environment/host/nanos.h"
 #include "plain-words.h"
 #include "programs/judge/incident-claims.h"
@@ -13,10 +14,8 @@
 #include "summary-forms.h"
 
 #include <algorithm>
-#include <iomanip>
 #include <nlohmann/json.hpp>
 #include <numeric>
-#include <sstream>
 
 namespace ns3
 {
@@ -78,11 +77,11 @@ TellClients(const ClientFigures& clients)
     if (const uint64_t failed = clients.operations - clients.answered - clients.underWay;
         failed > 0)
     {
-        text += ", " + std::to_string(failed) + " GIVEN UP";
+        text += Format(", {} GIVEN UP", failed);
     }
     if (clients.underWay > 0)
     {
-        text += ", " + std::to_string(clients.underWay) + " under way";
+        text += Format(", {} under way", clients.underWay);
     }
     const auto median = clients.latencies.Percentile(0.5);
     const auto longest = clients.latencies.Percentile(1);
@@ -104,9 +103,7 @@ TellTraffic(const std::string& detector,
 {
     const auto rateOf = [length](double bytes) {
         const double kilobytes = bytes / length.GetSeconds() / 1000;
-        std::ostringstream text;
-        text << std::fixed << std::setprecision(kilobytes < 9.95 ? 1 : 0) << kilobytes << " kB/s";
-        return text.str();
+        return Format("{:.{}f} kB/s", kilobytes, kilobytes < 9.95 ? 1 : 0);
     };
     std::string text = "Traffic of a server: " + rateOf(record.bytesPerServer.at(detector)) +
                        " for " + detector + " with headers";
@@ -143,13 +140,13 @@ PrintOperations(std::ostream& out, const std::vector<RaftOperationOutcome>& oper
 
 /** Says why the table has more faults than the count of the diagnosis. */
 void
-PrintLateFaults(std::ostream& out, const std::vector<FaultOutcome>& faults, faults::Nanos end)
+PrintLateFaults(std::ostream& out, const std::vector<FaultOutcome>& faults, Nanos end)
 {
     const auto isLate = [end](const FaultOutcome& outcome) {
         return !outcome.expectedClass.empty() &&
                judge::IsCutShort(outcome.fault, outcome.fault.span.start, end);
     };
-    if (const auto late = std::count_if(faults.begin(), faults.end(), isLate); late > 0)
+    if (const auto late = std::ranges::count_if(faults, isLate); late > 0)
     {
         out << "The diagnosis is not scored on " << Counted(late, "fault", "faults")
             << " that the end of the run cut short.\n";
@@ -165,7 +162,7 @@ PrintEarlyLeaves(std::ostream& out,
     for (const FaultOutcome& outcome : faults)
     {
         const std::optional<faults::Failover>& failover = outages.failovers[outcome.place];
-        const std::optional<faults::Nanos>& crash = outcome.fault.span.end;
+        const std::optional<Nanos>& crash = outcome.fault.span.end;
         if (outcome.expectedClass != "pre-failure" || !crash || !failover || !failover->isDone)
         {
             continue;
@@ -186,7 +183,7 @@ MainDetector(const RunSummary& summary)
     const std::vector<std::string>& labels = summary.GetClassifiers().empty()
                                                  ? summary.GetQos().GetDetectors()
                                                  : summary.GetClassifiers();
-    const auto acting = std::find(labels.begin(), labels.end(), summary.GetSetting().actsOn);
+    const auto acting = std::ranges::find(labels, summary.GetSetting().actsOn);
     return acting != labels.end() ? *acting : labels.empty() ? "" : labels.front();
 }
 
@@ -195,8 +192,7 @@ PrintModels(std::ostream& out, const RunSummary& summary)
 {
     for (const auto& [label, model] : summary.GetModels())
     {
-        const bool classifies =
-            std::count(summary.GetClassifiers().begin(), summary.GetClassifiers().end(), label) > 0;
+        const bool classifies = std::ranges::contains(summary.GetClassifiers(), label);
         const bool hasLimit = model.detector.decider != neural::Decider::TIMEOUT;
         PrintWrapped(
             out,
@@ -232,7 +228,7 @@ TellDiagnosis(const DiagnosisCounts& counts)
         text += " Congestion or natural slowness explains " +
                 Counted(counts.congested, "incident", "incidents") + ".";
     }
-    if (counts.overstay > faults::Nanos{})
+    if (counts.overstay > Nanos{})
     {
         text += " Incidents OUTLASTED their causes, and were then false for " +
                 RoundedSeconds(ToTime(counts.overstay)) + ".";
@@ -257,8 +253,7 @@ TellErrorsOf(const RunSummary& summary, const std::string& detector)
             Counted(at->second.mistakes - impaired,
                     "suspicion of a healthy server",
                     "suspicions of healthy servers") +
-            (impaired > 0 ? ", and " + std::to_string(impaired) + " of a slow or byzantine one."
-                          : "."));
+            (impaired > 0 ? Format(", and {} of a slow or byzantine one.", impaired) : "."));
     }
     return sentences;
 }
@@ -266,7 +261,7 @@ TellErrorsOf(const RunSummary& summary, const std::string& detector)
 FaultColumns
 ColumnsOf(const RunSummary& summary, const std::string& detector, const ClusterOutages* outages)
 {
-    return {summary.GetDetectors().count(detector) > 0 ? detector : "", // the oracle suspects none
+    return {summary.GetDetectors().contains(detector) ? detector : "", // the oracle suspects none
             summary.DiagnosisOf(detector),
             outages != nullptr && outages->needsLeader ? outages : nullptr,
             ToNanos(summary.GetQos().GetSpan().end),
@@ -289,7 +284,7 @@ PrintDetectorTable(std::ostream& out, const RunSummary& summary)
     const auto hasCongested = [](const IncidentTable& each) {
         return CountsOf(each).congested > 0;
     };
-    if (std::any_of(summary.GetIncidents().begin(), summary.GetIncidents().end(), hasCongested))
+    if (std::ranges::any_of(summary.GetIncidents(), hasCongested))
     {
         table.front().emplace_back("congested");
     }
@@ -309,8 +304,8 @@ PrintDetectorTable(std::ostream& out, const RunSummary& summary)
             const std::string time = " (" + RoundedSeconds(ToTime(counts.falseTime)) + ")";
             row.push_back(OutOf(counts.correct, counts.faults));
             row.push_back(std::to_string(counts.falseIncidents) +
-                          (counts.falseTime > faults::Nanos{} ? time : ""));
-            row.push_back(std::to_string(counts.right) + " of " + std::to_string(counts.openings));
+                          (counts.falseTime > Nanos{} ? time : ""));
+            row.push_back(Format("{} of {}", counts.right, counts.openings));
             row.push_back(std::to_string(counts.congested));
         }
         row.resize(table.front().size(), "-");

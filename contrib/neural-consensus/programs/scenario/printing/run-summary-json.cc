@@ -104,7 +104,7 @@ DescribeResolved(const ModelInUse& model)
 }
 
 Json
-SecondsOf(std::optional<faults::Nanos> time)
+SecondsOf(std::optional<Nanos> time)
 {
     return time ? Json(static_cast<double>(time->count()) / 1e9) : Json(nullptr);
 }

@@ -3,6 +3,7 @@
 // are.
 
 #include "incident-text.h"
+#include "model/codec/format.h"
 #include "model/environment/host/nanos.h"
 #include "plain-words.h"
 #include "programs/files/print-table.h"
@@ -13,7 +14,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <cstdio>
 #include <numeric>
 #include <utility>
 
@@ -26,9 +26,7 @@ namespace
 std::string
 Rounded(double seconds)
 {
-    char text[32];
-    std::snprintf(text, sizeof(text), "%.3f", seconds);
-    return text;
+    return Format("{:.3f}", seconds);
 }
 
 std::string
@@ -203,7 +201,7 @@ PrintSuspicions(std::ostream& out, const RunSummary& summary)
     for (const auto& outcome : summary.GetFaults())
     {
         const auto isNoticed = [](const auto& each) { return each.second.noticed > 0; };
-        if (std::none_of(outcome.suspected.begin(), outcome.suspected.end(), isNoticed))
+        if (std::ranges::none_of(outcome.suspected, isNoticed))
         {
             continue;
         }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "true-states.h"
 
-#include <format>
+#include "model/codec/format.h"
 
 namespace ns3
 {
@@ -13,7 +13,7 @@ using judge::Condition;
 using judge::Congestion;
 
 /** The lines of the file without their first cell, by that start. */
-using StateLines = std::multimap<faults::Nanos, std::string>;
+using StateLines = std::multimap<Nanos, std::string>;
 
 void
 AddLines(StateLines& lines, Condition condition, const judge::TimeSet& times, const char* origin)
@@ -23,12 +23,12 @@ AddLines(StateLines& lines, Condition condition, const judge::TimeSet& times, co
     for (const neural::TimeSpan span : times.Spans())
     {
         lines.emplace(span.start,
-                      std::format("{},{},{},{},{}",
-                                  faults::FormatSeconds(span.end),
-                                  STATES.at(condition.trouble),
-                                  condition.server,
-                                  condition.peer,
-                                  origin));
+                      Format("{},{},{},{},{}",
+                             faults::FormatSeconds(span.end),
+                             STATES.at(condition.trouble),
+                             condition.server,
+                             condition.peer,
+                             origin));
     }
 }
 

@@ -126,7 +126,7 @@ FittingWidths(const TextTable& table)
     }
     for (std::size_t wrapped = 0; wrapped < widths.size() && !FitsPage(widths); ++wrapped)
     {
-        const auto most = std::max_element(savings.begin(), savings.end());
+        const auto most = std::ranges::max_element(savings);
         widths[most - savings.begin()] -= std::exchange(*most, 0);
     }
     // Then the widest columns are wrapped, as far as their words allow.

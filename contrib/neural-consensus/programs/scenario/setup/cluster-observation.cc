@@ -47,10 +47,7 @@ ClusterObservation::FindPairs(const NodeContainer& servers)
         const auto monitor = HeartbeatMonitorHelper::MonitorOf(servers.Get(id - 1));
         for (uint32_t target = 1; target <= m_servers; ++target)
         {
-            if (monitor ? std::count(monitor->GetWatched().begin(),
-                                     monitor->GetWatched().end(),
-                                     target) > 0
-                        : target != id)
+            if (monitor ? std::ranges::contains(monitor->GetWatched(), target) : target != id)
             {
                 m_pairs.emplace_back(id, target);
             }
@@ -138,9 +135,8 @@ ClusterObservation::Add(const Detector& detector,
         }
     }
     m_detectors.push_back(detector);
-    const bool isFirst = std::none_of(m_kinds.begin(), m_kinds.end(), [&](const auto& known) {
-        return known.label == label;
-    });
+    const bool isFirst =
+        std::ranges::none_of(m_kinds, [&](const auto& known) { return known.label == label; });
     if (isFirst)
     {
         m_kinds.push_back({label, spec, kind, label, resolved});

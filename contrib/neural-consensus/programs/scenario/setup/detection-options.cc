@@ -7,7 +7,6 @@
 
 #include "ns3/neural-failure-detector.h"
 
-#include <algorithm>
 #include <stdexcept>
 
 namespace ns3
@@ -32,8 +31,8 @@ ContextOf(const std::string& option,
     context.attributes = CreateObject<NeuralFailureDetector>()->GetSettings();
     context.model = options.model;
     context.profile = options.profile;
-    context.isStored = !isTyped && typed.count("ns3::NeuralFailureDetector::Mistakes") == 0 &&
-                       typed.count("ns3::NeuralFailureDetector::SuspicionThreshold") == 0;
+    context.isStored = !isTyped && !typed.contains("ns3::NeuralFailureDetector::Mistakes") &&
+                       !typed.contains("ns3::NeuralFailureDetector::SuspicionThreshold");
     return context;
 }
 
@@ -54,19 +53,6 @@ ReadDetectors(const RawScenarioOptions& raw, const TypedOptions& typed, Scenario
 void
 ReadDetection(const RawScenarioOptions& raw, const TypedOptions& typed, ScenarioOptions& options)
 {
-    if (options.device != "cpu" && options.device != "cuda")
-    {
-        RefuseValue("device", options.device, "cpu or cuda");
-    }
-    const auto& profiles = neural::ProfileNames();
-    if (raw.profile != "auto")
-    {
-        if (std::find(profiles.begin(), profiles.end(), raw.profile) == profiles.end())
-        {
-            RefuseValue("profile", raw.profile, "core, witness, vitals or auto");
-        }
-        options.profile = neural::ParseProfile(raw.profile);
-    }
     ReadDetectors(raw, typed, options);
     const ProtocolTraits protocol = TraitsOf(options);
     if (!raw.actOn.empty())
@@ -84,7 +70,7 @@ ReadDetection(const RawScenarioOptions& raw, const TypedOptions& typed, Scenario
         if (options.actOn->NamesDetector())
         {
             const DetectorRequest* known = FindDetector(options.detectors, driving);
-            const auto context = ContextOf("act-on", typed.count("act-on") > 0, typed, options);
+            const auto context = ContextOf("act-on", typed.contains("act-on"), typed, options);
             driving =
                 known
                     ? known->text

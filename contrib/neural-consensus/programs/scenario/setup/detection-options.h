@@ -10,7 +10,7 @@ namespace ns3
 {
 
 /**
- * Reads --detector, --act-on, --profile and --watch, after the protocol and the attributes.
+ * Reads --detector, --act-on and --watch, after the protocol and the attributes.
  * @throws std::invalid_argument with one line that names what is wrong and what was expected
  */
 void ReadDetection(const RawScenarioOptions& raw,

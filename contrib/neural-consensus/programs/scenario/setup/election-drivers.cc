@@ -62,10 +62,9 @@ ConnectElectionDrivers(const ScenarioOptions& options,
                        ScenarioCluster& cluster)
 {
     const ElectionOptions& given = *options.actOn;
-    const auto asked =
-        std::find_if(options.detectors.begin(),
-                     options.detectors.end(),
-                     [&given](const auto& each) { return each.text == given.detector; });
+    const auto asked = std::ranges::find_if(options.detectors, [&given](const auto& each) {
+        return each.text == given.detector;
+    });
     const bool takesAdvice = TraitsOf(options).takesAdvice;
     const bool isNeural =
         takesAdvice && asked != options.detectors.end() && asked->kind == DetectorKind::NEURAL;

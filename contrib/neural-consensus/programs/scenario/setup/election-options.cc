@@ -62,7 +62,7 @@ ReadElectionOptions(const std::string& text)
         {
             order = value;
             const auto& known = raft::ElectionPolicyNames();
-            if (std::find(known.begin(), known.end(), order) == known.end())
+            if (!std::ranges::contains(known, order))
             {
                 std::string names;
                 for (const std::string& name : known)

@@ -20,10 +20,10 @@ ChooseFiles(ScenarioOptions& options)
     if (options.out.empty())
     {
         // A stored run may have had a folder. It runs as it did, but writes nothing.
-        const bool isStored = options.typed.count("config") > 0;
+        const bool isStored = options.typed.contains("config");
         for (const RunFile& file : RunFiles())
         {
-            if (options.Writes(file.name) && (!isStored || options.typed.count(file.option) > 0))
+            if (options.Writes(file.name) && (!isStored || options.typed.contains(file.option)))
             {
                 throw std::invalid_argument(
                     "option --out: expected a folder for the files asked for");
@@ -43,8 +43,7 @@ ChooseFiles(ScenarioOptions& options)
         RequireOption(protocol, "raft-trace");
         options.files.insert(protocol.traceFile);
     }
-    const bool hasClasses =
-        std::any_of(options.detectors.begin(), options.detectors.end(), ReportsClasses);
+    const bool hasClasses = std::ranges::any_of(options.detectors, ReportsClasses);
     // A report shows replication, and heartbeats if the run has any.
     const bool hasReport = options.Writes("report.html");
     const std::pair<const char*, bool> others[] = {
@@ -75,7 +74,7 @@ ChooseFiles(ScenarioOptions& options)
         {"reasons.csv", WantsDetector(options.detectors, DetectorKind::NEURAL)},
         {"servers/", options.areReal},
         {"heartbeats.csv", hasReport},
-        {"replication.csv", hasReport && protocol.options.count("replication-trace") > 0},
+        {"replication.csv", hasReport && protocol.options.contains("replication-trace")},
     };
     for (const auto& [name, isWritten] : others)
     {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "idle-server.h"
 
+#include "model/codec/format.h"
 #include "model/environment/net/host-id.h"
 
 #include "ns3/node-cpu.h"
@@ -57,9 +58,9 @@ IdleServer::DoInitialize()
         const auto server = DynamicCast<ConsensusServer>(GetNode()->GetApplication(i));
         if (server && server != this)
         {
-            throw std::invalid_argument(
-                "node " + std::to_string(GetNode()->GetId()) +
-                " has got its server too late: expected it before ConsensusResultsHelper");
+            throw std::invalid_argument(Format(
+                "node {} has got its server too late: expected it before ConsensusResultsHelper",
+                GetNode()->GetId()));
         }
     }
     if (!m_followed.empty() && Simulator::Now().IsZero())

@@ -74,7 +74,7 @@ LeaderReplacement::Consider()
         return;
     }
     const auto& reports = m_health[leader];
-    const auto against = std::count_if(reports.begin(), reports.end(), [&](const auto& report) {
+    const auto against = std::ranges::count_if(reports, [&](const auto& report) {
         return m_policy->WhyReplace(report.second) != nullptr;
     });
     const uint32_t successor = Successor(leader);
@@ -107,8 +107,7 @@ LeaderReplacement::MayLead(uint32_t server, uint32_t leader) const
 {
     const auto reports = m_health.find(server);
     const bool isAvoided =
-        reports != m_health.end() &&
-        std::any_of(reports->second.begin(), reports->second.end(), [&](const auto& report) {
+        reports != m_health.end() && std::ranges::any_of(reports->second, [&](const auto& report) {
             // To a slow leader all others seem late.
             return report.first != leader && m_policy->WhyAvoid(report.second) != nullptr;
         });

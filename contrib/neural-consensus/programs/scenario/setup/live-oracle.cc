@@ -77,7 +77,7 @@ LiveOracle::Look()
 std::vector<LiveOracle::Sight>
 LiveOracle::LookAround()
 {
-    const faults::Nanos now = ToNanos(Simulator::Now());
+    const Nanos now = ToNanos(Simulator::Now());
     const faults::FaultLabeller labels(
         m_recent.Update(m_injector->GetLog(), now - m_options.memory),
         m_options);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "protocol-options.h"
 
+#include "model/codec/format.h"
 #include "model/codec/text-values.h"
 #include "programs/options/option-values.h"
 #include "protocol-registry.h"
@@ -20,12 +21,12 @@ ReadRealServers(const RawScenarioOptions& raw, ScenarioOptions& options)
 {
     const std::pair<const char*, bool> foreign[] = {
         {"protocol", !raw.protocol.empty()},
-        {"transport", raw.transport != "udp"},
+        {"transport", options.transport != "udp"},
         {"election-timeout", !raw.electionTimeout.empty()},
         {"voters", !raw.voters.empty()},
         {"operation", !raw.operations.empty()},
-        {"block-size", !raw.blockSize.empty()},
-        {"commit-delay", !raw.commitDelay.empty()},
+        {"block-size", options.blockSize.has_value()},
+        {"commit-delay", options.commitDelay.has_value()},
         {"powers", !raw.powers.empty()},
         {"check-invariants", options.checkInvariants},
         {"raft-trace", options.Writes("raft-trace.ndjson")},
@@ -68,7 +69,7 @@ ReadPowers(const std::string& text, uint32_t validators)
     {
         RefuseValue("powers",
                     text,
-                    "a number for each of " + std::to_string(validators) + " validators (--nodes)");
+                    Format("a number for each of {} validators (--nodes)", validators));
     }
     powers.resize(validators, 1);
     return powers;
@@ -99,9 +100,9 @@ ReadProtocol(const RawScenarioOptions& raw, ScenarioOptions& options)
         {"election-timeout", !raw.electionTimeout.empty()},
         {"act-on", !raw.actOn.empty()},
         {"operation", !raw.operations.empty()},
-        {"block-size", !raw.blockSize.empty()},
+        {"block-size", options.blockSize.has_value()},
         {"powers", !raw.powers.empty()},
-        {"commit-delay", !raw.commitDelay.empty()},
+        {"commit-delay", options.commitDelay.has_value()},
         {"check-invariants", options.checkInvariants},
     };
     for (const auto& [name, given] : ofSome)
@@ -123,14 +124,6 @@ ReadProtocol(const RawScenarioOptions& raw, ScenarioOptions& options)
     if (protocol.kind == ProtocolTraits::Kind::CHAIN)
     {
         options.powers = ReadPowers(raw.powers, options.topology.servers);
-    }
-    if (!raw.blockSize.empty())
-    {
-        options.blockSize = ReadCountValue("block-size", raw.blockSize, 0, 4 << 20);
-    }
-    if (!raw.commitDelay.empty())
-    {
-        options.commitDelay = ReadTimeValue("commit-delay", raw.commitDelay);
     }
 }
 

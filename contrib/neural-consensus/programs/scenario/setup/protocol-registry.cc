@@ -56,7 +56,7 @@ ProtocolNames(const std::string& option)
     std::vector<std::string> names;
     for (const ProtocolEntry& protocol : Protocols())
     {
-        if (option.empty() || protocol.traits.options.count(option) > 0)
+        if (option.empty() || protocol.traits.options.contains(option))
         {
             names.push_back(protocol.traits.name);
         }
@@ -69,7 +69,7 @@ ProtocolNames(const std::string& option)
 void
 RequireOption(const ProtocolTraits& protocol, const std::string& option)
 {
-    if (protocol.options.count(option) == 0)
+    if (!protocol.options.contains(option))
     {
         throw std::invalid_argument("option --" + option +
                                     ": expected --protocol=" + ProtocolNames(option));
@@ -80,7 +80,7 @@ bool
 IsProtocol(const std::string& name)
 {
     const std::vector<ProtocolEntry> protocols = Protocols();
-    return std::any_of(protocols.begin(), protocols.end(), [&name](const ProtocolEntry& each) {
+    return std::ranges::any_of(protocols, [&name](const ProtocolEntry& each) {
         return each.traits.name == name;
     });
 }

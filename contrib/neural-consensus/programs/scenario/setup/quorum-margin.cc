@@ -18,11 +18,10 @@ namespace
 uint32_t
 MarginOfValidators(std::vector<uint64_t> powers)
 {
-    std::sort(powers.begin(), powers.end(), std::greater<>());
+    std::ranges::sort(powers, std::greater<>());
     std::partial_sum(powers.begin(), powers.end(), powers.begin());
-    return std::count_if(powers.begin(), powers.end(), [total = powers.back()](uint64_t sum) {
-        return 3 * sum < total;
-    });
+    return std::ranges::count_if(powers,
+                                 [total = powers.back()](uint64_t sum) { return 3 * sum < total; });
 }
 
 } // namespace
@@ -36,9 +35,8 @@ FewestVoters(const ScenarioOptions& options)
         voters.insert(id);
     }
     std::vector<RaftOperation> operations = options.operations;
-    std::stable_sort(operations.begin(), operations.end(), [](const auto& a, const auto& b) {
-        return a.start < b.start;
-    });
+    std::ranges::stable_sort(operations,
+                             [](const auto& a, const auto& b) { return a.start < b.start; });
     std::size_t fewest = voters.size();
     for (const RaftOperation& operation : operations)
     {

@@ -1,5 +1,6 @@
 #include "raft-operator.h"
 
+#include "model/codec/format.h"
 #include "model/environment/host/nanos.h"
 #include "programs/options/option-values.h"
 
@@ -98,9 +99,8 @@ RaftOperator::RaftOperator(const ApplicationContainer& servers,
                 Callback<void, uint32_t, uint64_t>([this](uint32_t, uint64_t) { LookAtOnce(); }));
         }
     }
-    std::stable_sort(operations.begin(), operations.end(), [](const auto& a, const auto& b) {
-        return a.start < b.start;
-    });
+    std::ranges::stable_sort(operations,
+                             [](const auto& a, const auto& b) { return a.start < b.start; });
     for (const auto& operation : operations)
     {
         m_operations.push_back({operation, std::nullopt, ""});
@@ -218,7 +218,7 @@ RaftOperator::TryTransfer(RaftApplication& leader, RaftOperationOutcome& outcome
     }
     if (moved)
     {
-        outcome.failure = "server " + std::to_string(id) + " was elected instead";
+        outcome.failure = Format("server {} was elected instead", id);
         return Progress::GIVEN_UP;
     }
     if (core.IsTransferring())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "real-cluster.h"
 
+#include "model/codec/format.h"
 #include "programs/real/cpu-quota.h"
 #include "programs/real/private-namespaces.h"
 #include "programs/real/real-client.h"
@@ -84,8 +85,7 @@ RealCluster::InstallServers(const ScenarioOptions& options, const ConsensusTopol
 {
     const bool hasDiskFaults =
         !RealDisk::Program().empty() &&
-        (options.randomFaults ||
-         std::any_of(options.faults.begin(), options.faults.end(), [](const auto& fault) {
+        (options.randomFaults || std::ranges::any_of(options.faults, [](const auto& fault) {
              return IsOfDisk(fault.kind);
          }));
     const std::string logs = (options.out.empty() ? PRIVATE_FOLDER : options.out) + "/servers";
@@ -111,11 +111,8 @@ RealCluster::InstallServers(const ScenarioOptions& options, const ConsensusTopol
         const Ptr<Node> node = topology.Servers().Get(id - 1);
         const auto server = CreateObject<RealServer>();
         node->AddApplication(server);
-        server->Launch({id,
-                        &m_system,
-                        &m_network.Host(id),
-                        logs + "/" + std::to_string(id) + ".log",
-                        readsVitals});
+        server->Launch(
+            {id, &m_system, &m_network.Host(id), Format("{}/{}.log", logs, id), readsVitals});
         m_servers.Add(server);
     }
 }

@@ -52,7 +52,7 @@ RemovedServerWatch::OnStanding(uint32_t server, const ConsensusStanding& standin
     const uint32_t cause = m_firstInTerm.try_emplace(standing.attempt, server).first->second;
     const auto led = m_leaderTerms.extract(server);
     if (led && led.mapped() < standing.attempt && cause != server &&
-        m_withoutPreVote.count(cause) > 0 && m_lastChange[cause].isRemoved)
+        m_withoutPreVote.contains(cause) && m_lastChange[cause].isRemoved)
     {
         ++m_deposed[cause];
     }

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "repeated-run.h"
 
+#include "model/codec/format.h"
 #include "model/detector/classical/detector-list.h"
 #include "model/detector/neural/shipped-file.h"
 #include "programs/files/provenance.h"
 
 #include <algorithm>
 #include <filesystem>
-#include <format>
 #include <ranges>
 #include <stdexcept>
 
@@ -40,7 +40,7 @@ OptionUpToValue(const DetectorRequest& detector, const std::string& key)
     std::string option = "--detector=" + detector.spec.name + ':';
     for (const auto& [name, value] : detection::ParseDetectorSpec(detector.text).parameters)
     {
-        option += name == key ? "" : std::format("{}={},", name, value);
+        option += name == key ? "" : Format("{}={},", name, value);
     }
     return option + key + '=';
 }
@@ -103,13 +103,13 @@ RefuseChangedFiles(const StoredRun& stored, const ScenarioOptions& options)
             }
             const std::string option = OptionUpToValue(detector, key);
             const bool isPretrained = name != file && !stored.commit.empty();
-            throw std::runtime_error(std::format(
+            throw std::runtime_error(Format(
                 "{} has changed since the stored run: {}{}{}, or take the present one with {}{}",
                 name,
-                isPretrained ? std::format("save the earlier one with `git show {}:{} > "
-                                           "earlier.ncm` in a clone and add ",
-                                           stored.commit,
-                                           name)
+                isPretrained ? Format("save the earlier one with `git show {}:{} > "
+                                      "earlier.ncm` in a clone and add ",
+                                      stored.commit,
+                                      name)
                              : "name the earlier one with ",
                 option,
                 isPretrained ? "earlier.ncm" : "FILE",

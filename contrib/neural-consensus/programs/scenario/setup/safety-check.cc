@@ -64,7 +64,7 @@ SafetyCheck::IsAtRisk() const
                static_cast<std::size_t>(fault.kind) >= faults::FAULT_KIND_COUNT;
     };
     const faults::FaultPlan& plan = m_injector->GetPlan();
-    return m_isRequired || std::any_of(plan.begin(), plan.end(), isRisky);
+    return m_isRequired || std::ranges::any_of(plan, isRisky);
 }
 
 bool
@@ -143,7 +143,7 @@ void
 SafetyCheck::CheckHistory()
 {
     const auto isAnswered = [](const auto& operation) { return operation.ret.has_value(); };
-    if (std::none_of(m_history.begin(), m_history.end(), isAnswered))
+    if (std::ranges::none_of(m_history, isAnswered))
     {
         return;
     }

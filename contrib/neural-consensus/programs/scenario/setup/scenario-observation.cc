@@ -26,8 +26,7 @@ constexpr uint32_t MOST_SERVERS_WITHOUT_NOTE = 20;
 bool
 MayHaveLiars(const ScenarioOptions& options)
 {
-    return options.randomFaults ||
-           std::any_of(options.faults.begin(), options.faults.end(), [](const auto& fault) {
+    return options.randomFaults || std::ranges::any_of(options.faults, [](const auto& fault) {
                return std::string(faults::FaultKindName(fault.kind)).starts_with("byzantine");
            });
 }

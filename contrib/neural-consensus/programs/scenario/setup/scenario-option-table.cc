@@ -4,6 +4,7 @@
 #include "programs/files/run-files.h"
 #include "programs/options/allow-code.h"
 #include "programs/options/option-kinds.h"
+#include "programs/options/option-values.h"
 #include "programs/options/stack-value.h"
 #include "programs/options/topology-value.h"
 #include "protocol-registry.h"
@@ -11,7 +12,10 @@
 
 #include "ns3/election-policy.h"
 
+#include <algorithm>
 #include <boost/program_options.hpp>
+#include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -57,10 +61,52 @@ SwitchOf(std::set<std::string>& files, const char* file)
     });
 }
 
+/** The text stays in the variables_map, since summary.json records it as it was given. */
+po::value_semantic*
+ReadBy(const std::function<void(const std::string&)>& take,
+       const char* placeholder,
+       const char* byDefault)
+{
+    auto* value = po::value<std::string>()->value_name(placeholder)->notifier(take);
+    return byDefault ? value->default_value(byDefault) : value;
+}
+
+/** An empty text leaves such a value unset. */
+template <typename T>
+constexpr bool IS_OPTIONAL = requires(T value) { value.has_value(); };
+
+/** Makes the value of an option. A typed one needs the option's name, for its refusals. */
+struct Value
+{
+    Value(po::value_semantic* plain) // NOLINT(google-explicit-constructor): most lines have one
+        : make([plain](const char*) { return plain; })
+    {
+    }
+
+    /** @param read takes the option's name and its text, as the functions of option-values.h */
+    template <typename T>
+    Value(T& into, auto read, const char* placeholder, const char* byDefault = nullptr)
+        : make([&into, read, placeholder, byDefault](const char* name) {
+              return ReadBy(
+                  [&into, read, name](const std::string& text) {
+                      if (!text.empty() || !IS_OPTIONAL<T>)
+                      {
+                          into = read(name, text);
+                      }
+                  },
+                  placeholder,
+                  byDefault);
+          })
+    {
+    }
+
+    std::function<po::value_semantic*(const char* name)> make;
+};
+
 struct Line
 {
     const char* name;
-    po::value_semantic* value;
+    Value value;
     const char* text;
 };
 
@@ -70,9 +116,59 @@ AddGroup(po::options_description& all, const char* caption, const std::vector<Li
     po::options_description group(caption, HELP_WIDTH);
     for (const auto& line : lines)
     {
-        group.add_options()(line.name, line.value, line.text);
+        group.add_options()(line.name, line.value.make(line.name), line.text);
     }
     all.add(group);
+}
+
+auto
+NumberFrom(double least, double most, const char* expected)
+{
+    return std::bind_back(ReadNumberValue, least, most, expected);
+}
+
+Time
+ReadLength(const std::string& option, const std::string& text)
+{
+    const Time time = ReadTimeValue(option, text);
+    if (time.IsZero())
+    {
+        RefuseValue(option, text, "above 0");
+    }
+    return time;
+}
+
+Time
+ReadLinkDelay(const std::string& option, const std::string& text)
+{
+    const Time delay = ReadTimeValue(option, text);
+    if (delay > Seconds(60))
+    {
+        RefuseValue(option, text, "at most 60s");
+    }
+    return delay;
+}
+
+auto
+Either(const std::string& first, const std::string& second)
+{
+    return [first, second](const std::string& option, const std::string& text) {
+        if (text != first && text != second)
+        {
+            RefuseValue(option, text, first + " or " + second);
+        }
+        return text;
+    };
+}
+
+std::optional<neural::Profile>
+ReadProfile(const std::string& option, const std::string& text)
+{
+    if (text != "auto" && !std::ranges::contains(neural::ProfileNames(), text))
+    {
+        RefuseValue(option, text, "core, witness, vitals or auto");
+    }
+    return text == "auto" ? std::nullopt : std::optional(neural::ParseProfile(text));
 }
 
 } // namespace
@@ -111,13 +207,15 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
     const std::vector<std::string> own = RegisteredTopologyNames();
     const std::string topologies = (own.empty() ? "" : codec::Join(own) + ", ") + TOPOLOGY_HELP;
 
+    TopologyOptions& network = options.topology;
+    NetemParameters& impairment = network.impairment;
     po::options_description all(HELP_WIDTH);
     AddGroup(
         all,
         "General",
         {{"help,h", Switch(options.help), "show this help and exit; --version shows the version"},
          {"config",
-          Text(raw.config, "FILE"),
+          po::value<std::string>()->value_name("FILE"),
           "INI file with these options, one NAME=VALUE a line; the command line overrides it"},
          {"write-config",
           Switch(raw.writeConfig),
@@ -145,7 +243,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           Text(raw.topology, "NAME|FILE", own.empty() ? "lan" : own[0].c_str()),
           topologies.c_str()},
          {"random-network",
-          Switch(options.topology.random),
+          Switch(network.random),
           "choose all parameters that are not given (delays, jitter, loss, rates, places) at "
           "random, within the ranges of the topology"},
          {"stretch",
@@ -153,12 +251,14 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           "the part of a recorded network that is replayed, as 0.5:1 for its second half"},
          {"stack", Text(raw.stack, "NAME", "ip"), STACK_HELP},
          {"nodes", Text(raw.nodes, "N", "5"), "servers, 1 to 200"},
-         {"clients", Text(raw.clients, "N", "1"), "client hosts, 0 to 50"},
+         {"clients",
+          {network.clients, std::bind_back(ReadCountValue, 0, 50), "N", "1"},
+          "client hosts, 0 to 50"},
          {"link-rate",
-          Text(raw.linkRate, "RATE"),
+          {network.linkRate, ReadRateValue, "RATE"},
           "rate of every link, as 100Mbps (default: the topology's)"},
          {"link-delay",
-          Text(raw.linkDelay, "TIME"),
+          {network.linkDelay, ReadLinkDelay, "TIME"},
           "one-way delay of every link (default: the topology's)"},
          {"radios",
           Text(raw.radios, "K"),
@@ -166,15 +266,17 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           "dish, the other hosts are wired (default: every host has one, in radios:FILE every "
           "server)"},
          {"distance",
-          Text(raw.distance, "METRES"),
+          {network.distanceMetres,
+           NumberFrom(0.1, 1e5, "a number of metres, 0.1 to 100000"),
+           "METRES"},
           "in wifi: distance of the stations from the access point, around which they stand in a "
           "circle (default: 5)"},
          {"background-load",
-          Text(raw.backgroundLoad, "SHARE"),
+          {network.backgroundLoad, ReadShareValue, "SHARE"},
           "bursts of UDP between other hosts in csma, dumbbell, leaf-spine and wifi, 0 to 1 "
           "(default: the topology's)"},
          {"tcp-flows",
-          Text(raw.tcpFlows, "N"),
+          {network.tcpFlows, NumberFrom(0, 1000, "a mean number of 0 to 1000"), "N"},
           "in dumbbell: mean number of TCP downloads by other hosts through the bottleneck, 0 to "
           "1000; they come and go, so it may be a fraction such as 0.2"},
          {"queue-disc",
@@ -182,27 +284,31 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           "in dumbbell: a QueueDisc of ns-3 for each end of the bottleneck, as "
           "'ns3::CoDelQueueDisc[Target=10ms]'; | separates attributes"},
          {"jitter",
-          Text(raw.jitter, "TIME"),
+          {impairment.jitter, ReadTimeValue, "TIME"},
           "standard deviation of a log-normal extra delay per packet (default: the topology's)"},
          {"loss",
-          Text(raw.loss, "SHARE"),
+          {impairment.loss, ReadShareValue, "SHARE"},
           "packets lost independently, 0 to 1 (default: the topology's)"},
          {"burst-loss",
-          Text(raw.burstLoss, "SHARE[:TIME|:PACKETS]"),
+          {impairment.burstLoss, ReadBurstLossValue, "SHARE[:TIME|:PACKETS]"},
           "packets lost in bursts (Gilbert-Elliott) of this mean time or number of packets, 4 "
           "packets unless given (default: the topology's)"},
          {"error-model",
           Text(options.errorModel, "TYPE[...]"),
           "an ErrorModel of ns-3 for each receiving device, as "
           "'ns3::BurstErrorModel[ErrorRate=0.01]'; | separates attributes"},
-         {"duplicate", Text(raw.duplicate, "SHARE", "0"), "packets sent twice, 0 to 1"},
-         {"reorder", Text(raw.reorder, "SHARE", "0"), "packets overtaken by later ones, 0 to 1"}});
+         {"duplicate",
+          {impairment.duplicate, ReadShareValue, "SHARE", "0"},
+          "packets sent twice, 0 to 1"},
+         {"reorder",
+          {impairment.reorder, ReadShareValue, "SHARE", "0"},
+          "packets overtaken by later ones, 0 to 1"}});
     AddGroup(
         all,
         "Cluster and load",
-        {{"duration", Text(raw.duration, "TIME", "60s"), "simulated time"},
+        {{"duration", {options.duration, ReadLength, "TIME", "60s"}, "simulated time"},
          {"warm-up",
-          Text(raw.warmUp, "TIME", "0s"),
+          {options.warmUp, ReadTimeValue, "TIME", "0s"},
           "first simulates the healthy cluster for this long, such as 10min, so that detectors "
           "know the network. All other times count from its end, and results leave it out"},
          {"protocol", Text(raw.protocol, "NAME"), protocols.c_str()},
@@ -211,24 +317,27 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           "range from which servers draw their election timeouts; 300ms means "
           "300ms..600ms (default: 1s..2s)"},
          {"latency-limit",
-          Text(raw.latencyLimit, "TIME"),
+          {options.latencyLimit, ReadTimeValue, "TIME"},
           "a request that waits longer counts as lost time (default: 50ms more than a request "
           "needs on the network's slowest path)"},
          {"request-rate",
-          Text(raw.requestRate, "RATE", "20"),
+          {options.requestRate,
+           NumberFrom(0, 1e6, "a number of operations per second, 0 to 1000000"),
+           "RATE",
+           "20"},
           "client operations per second for the whole cluster (Poisson)"},
          {"load-start",
           Text(raw.loadStart, "TIME", "warm-up"),
           "when clients begin: with the warm-up, or this time after its end, which leaves it idle"},
          {"load-shift",
-          Text(raw.loadShift, "TIME", "0s"),
+          {options.loadShift, ReadTimeValue, "TIME", "0s"},
           "mean time between shifts of each client's rate by a random factor; 0 for none"},
          {"request-at-faults",
           Switch(options.requestAtFaults),
           "each client sends one more request at the start of each fault, so that it meets even "
           "the shortest outage"},
          {"node-spread",
-          Text(raw.nodeSpread, "X", "0"),
+          {options.nodeSpread, NumberFrom(0, 2, "a standard deviation of 0 to 2"), "X", "0"},
           "how servers differ: standard deviation of the logarithm of message costs and disk "
           "latencies, 0 to 2; above 0, clocks also have errors"},
          {"host-stalls",
@@ -240,7 +349,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           "the part of each file of --host-stalls that is replayed, as 0.5:1 for its second half; "
           "the seed then also chooses the offset of server ID"},
          {"transport",
-          Text(raw.transport, "NAME", "udp"),
+          {options.transport, Either("udp", "tcp"), "NAME", "udp"},
           "transport of servers and clients: udp or tcp"},
          {"voters",
           Text(raw.voters, "N"),
@@ -266,20 +375,23 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
          {"fault-file", Text(raw.faultFile, "FILE"), "file with one such fault a line"},
          {"random-faults", Switch(options.randomFaults), "faults at random over the whole run"},
          {"fault-gap",
-          Text(raw.faultGap, "TIME", "15s"),
+          {options.faultGap, ReadLength, "TIME", "15s"},
           "mean pause before the next random fault"},
          {"fault-lanes",
           Text(raw.faultLanes, "minority|K", "minority"),
           "most servers that random faults crash, cut off or make byzantine at one time; a "
           "minority is as many as the quorum can spare"},
          {"fault-splits",
-          Text(raw.faultSplits, "SHARE", "0"),
+          {options.faultSplits, ReadShareValue, "SHARE", "0"},
           "share of the random partitions that divide the cluster in two, 0 to 1"},
          {"fault-weights",
           Text(raw.faultWeights, "KIND:WEIGHT,..."),
           "relative frequency of each kind among random faults (default: doc/reference/faults.md)"},
          {"time-compression",
-          Text(raw.timeCompression, "FACTOR", "60"),
+          {options.timeCompression,
+           NumberFrom(1e-3, 1e6, "a factor of 0.001 to 1000000"),
+           "FACTOR",
+           "60"},
           "how many times faster than in reality a resource runs out, 0.001 to 1000000"}});
     AddGroup(
         all,
@@ -290,12 +402,14 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           Text(options.model, "FILE"),
           "model of --detector=neural: a file of train-detector, or a Python file; by default the "
           "pretrained one for --profile"},
-         {"device", Text(options.device, "NAME", "cpu"), "where lstm runs: cpu or cuda"},
+         {"device",
+          {options.device, Either("cpu", "cuda"), "NAME", "cpu"},
+          "where lstm runs: cpu or cuda"},
          {"watch",
           Text(raw.watch, "all|K", "all"),
           "peers watched by each server: all, or a number"},
          {"profile",
-          Text(raw.profile, "NAME", "auto"),
+          {options.profile, ReadProfile, "NAME", "auto"},
           "inputs of the neural detector: core, a peer's own messages; witness, also what "
           "other servers report of it; vitals, also its resources. auto is what the models need, "
           "so vitals for neural, and core without a neural detector "
@@ -315,15 +429,15 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
     AddGroup(all,
              "Blockchains and real servers",
              {{"preset",
-               Text(raw.preset, "NAME"),
+               po::value<std::string>()->value_name("NAME"),
                "options of a kind of blockchain, such as cosmos-hub "
                "(doc/real-systems/validators.md); your own options override them"},
               {"block-size",
-               Text(raw.blockSize, "BYTES"),
+               {options.blockSize, std::bind_back(ReadCountValue, 0, 4 << 20), "BYTES"},
                "for tendermint: size to which blocks are padded, in place of other transactions "
                "(default: 0)"},
               {"commit-delay",
-               Text(raw.commitDelay, "TIME"),
+               {options.commitDelay, ReadTimeValue, "TIME"},
                "for tendermint: pause between a decision and the next height (default: 1s)"},
               {"powers",
                Text(raw.powers, "N,N,..."),

@@ -10,25 +10,19 @@
 namespace ns3
 {
 
-/** The options as text, before they are read. */
+/** The texts of the options whose meaning depends on other options, or on ns-3's attributes. */
 struct RawScenarioOptions
 {
-    std::string topology, nodes, linkRate, linkDelay, jitter, loss, burstLoss, duplicate, reorder;
-    std::string radios, distance, backgroundLoad, duration, clients, requestRate, transport, watch,
-        profile;
-    std::string tcpFlows, queueDisc;
-    std::vector<std::string> detectors, faults;
-    std::vector<std::string> operations, hostStalls;
-    std::string config, faultFile, faultGap, faultLanes, faultSplits, faultWeights, voters;
-    std::string actOn, stack, stretch, stallsStretch, electionTimeout, latencyLimit;
-    std::string protocol, servers, blockSize, commitDelay, powers, preset;
-    std::string timeCompression, warmUp, loadStart, loadShift, nodeSpread;
+    std::string topology, nodes, stretch, stack, radios, queueDisc, loadStart, stallsStretch;
+    std::string protocol, servers, voters, powers, electionTimeout;
+    std::string faultFile, faultLanes, faultWeights, actOn, watch;
+    std::vector<std::string> operations, hostStalls, faults, detectors;
     bool writeConfig{false};
 };
 
 /**
- * @param raw where the text of options goes that need reading
- * @param options where switches go, and text that needs none
+ * @param raw where the texts go that cannot be read yet
+ * @param options where all other values go
  * @return all options of `consensus-scenario` with their help
  */
 boost::program_options::options_description DescribeScenarioOptions(RawScenarioOptions& raw,

@@ -75,61 +75,17 @@ ReadTopology(const RawScenarioOptions& raw,
     }
     ReadTopologyValue(raw.topology, servers, topology);
     ReadStretchValue(raw.stretch, topology);
-    topology.clients = ReadCountValue("clients", raw.clients, 0, 50);
-    if (!raw.linkRate.empty())
-    {
-        topology.linkRate = ReadRateValue("link-rate", raw.linkRate);
-    }
-    if (!raw.linkDelay.empty())
-    {
-        topology.linkDelay = ReadTimeValue("link-delay", raw.linkDelay);
-        if (*topology.linkDelay > Seconds(60))
-        {
-            RefuseValue("link-delay", raw.linkDelay, "at most 60s");
-        }
-    }
     if (!raw.radios.empty())
     {
         topology.radios = ReadCountValue("radios", raw.radios, 0, topology.servers);
-    }
-    if (!raw.backgroundLoad.empty())
-    {
-        topology.backgroundLoad = ReadShareValue("background-load", raw.backgroundLoad);
-    }
-    if (!raw.tcpFlows.empty())
-    {
-        topology.tcpFlows =
-            ReadNumberValue("tcp-flows", raw.tcpFlows, 0, 1000, "a mean number of 0 to 1000");
     }
     if (!raw.queueDisc.empty())
     {
         topology.queueDisc = ReadQueueDisc(raw.queueDisc);
     }
-    if (!raw.distance.empty())
-    {
-        topology.distanceMetres = ReadNumberValue("distance",
-                                                  raw.distance,
-                                                  0.1,
-                                                  1e5,
-                                                  "a number of metres, 0.1 to 100000");
-    }
-    topology.fixed = {values.count("jitter") > 0,
-                      values.count("loss") > 0,
-                      values.count("burst-loss") > 0};
-    if (topology.fixed.jitter)
-    {
-        topology.impairment.jitter = ReadTimeValue("jitter", raw.jitter);
-    }
-    if (topology.fixed.loss)
-    {
-        topology.impairment.loss = ReadShareValue("loss", raw.loss);
-    }
-    if (topology.fixed.burstLoss)
-    {
-        topology.impairment.burstLoss = ReadBurstLossValue("burst-loss", raw.burstLoss);
-    }
-    topology.impairment.duplicate = ReadShareValue("duplicate", raw.duplicate);
-    topology.impairment.reorder = ReadShareValue("reorder", raw.reorder);
+    topology.fixed = {values.contains("jitter"),
+                      values.contains("loss"),
+                      values.contains("burst-loss")};
     topology.impairment.Validate();
 }
 
@@ -157,19 +113,8 @@ ReadFaults(const RawScenarioOptions& raw, ScenarioOptions& options)
         options.faultLanes =
             ReadCountValue("fault-lanes", raw.faultLanes, 1, options.topology.servers);
     }
-    options.faultGap = ReadTimeValue("fault-gap", raw.faultGap);
-    if (!options.faultGap.IsStrictlyPositive())
-    {
-        RefuseValue("fault-gap", raw.faultGap, "above 0");
-    }
-    options.faultSplits = ReadShareValue("fault-splits", raw.faultSplits);
     options.faultWeights =
         ReadFaultWeightsValue("fault-weights", raw.faultWeights, &options.addedFaultWeights);
-    options.timeCompression = ReadNumberValue("time-compression",
-                                              raw.timeCompression,
-                                              1e-3,
-                                              1e6,
-                                              "a factor of 0.001 to 1000000");
     if (options.randomFaults && options.topology.servers < 3)
     {
         throw std::invalid_argument("option --random-faults: expected --nodes of at least 3");
@@ -269,7 +214,7 @@ ParseScenarioOptions(int argc, char* argv[], CommandLine* script)
     RefuseOwnAttributes(unknown, OwnAttributes(), "in a scenario");
     const std::vector<std::string> ofVariable =
         ArgumentsOfAttributeVariable([&raw](const std::string& argument) {
-            return OwnAttributes().count(argument.substr(0, argument.find('='))) > 0 ||
+            return OwnAttributes().contains(argument.substr(0, argument.find('='))) ||
                    (raw.stack == "direct" && TunesIpStack(argument));
         });
     const std::vector<std::string> own = ArgumentsOfOwnOptions(values);
@@ -280,17 +225,6 @@ ParseScenarioOptions(int argc, char* argv[], CommandLine* script)
     PassToNs3(forNs3, argv[0], NamesOf(description));
     ReadTopology(raw, values, options);
     CheckErrorModel(options.errorModel);
-    options.duration = ReadTimeValue("duration", raw.duration);
-    if (!options.duration.IsStrictlyPositive())
-    {
-        RefuseValue("duration", raw.duration, "above 0");
-    }
-    options.warmUp = ReadTimeValue("warm-up", raw.warmUp);
-    options.requestRate = ReadNumberValue("request-rate",
-                                          raw.requestRate,
-                                          0,
-                                          1e6,
-                                          "a number of operations per second, 0 to 1000000");
     if (codec::LowerCase(raw.loadStart) != "warm-up")
     {
         options.loadStart = ReadTimeValue("load-start", raw.loadStart);
@@ -299,26 +233,14 @@ ParseScenarioOptions(int argc, char* argv[], CommandLine* script)
     {
         RefuseValue("load-start", raw.loadStart, "a time before the end of the run");
     }
-    options.loadShift = ReadTimeValue("load-shift", raw.loadShift);
-    options.nodeSpread =
-        ReadNumberValue("node-spread", raw.nodeSpread, 0, 2, "a standard deviation of 0 to 2");
-    options.transport = raw.transport;
-    if (options.transport != "udp" && options.transport != "tcp")
-    {
-        RefuseValue("transport", options.transport, "udp or tcp");
-    }
     ReadProtocol(raw, options);
-    if (options.areReal && options.typed.count("servers") == 0)
+    if (options.areReal && !options.typed.contains("servers"))
     {
         RequireAllowedCode(values, "servers", raw.servers);
     }
     if (!raw.electionTimeout.empty())
     {
         ReadElectionTimeout(raw.electionTimeout, TraitsOf(options).serverType);
-    }
-    if (!raw.latencyLimit.empty())
-    {
-        options.latencyLimit = ReadTimeValue("latency-limit", raw.latencyLimit);
     }
     ReadFaults(raw, options);
     ReadDetection(raw, options.typed, options);

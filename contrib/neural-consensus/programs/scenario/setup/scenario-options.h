@@ -89,7 +89,7 @@ struct ScenarioOptions
     /** @return whether the run writes a file */
     bool Writes(const std::string& file) const
     {
-        return files.count(file) > 0;
+        return files.contains(file);
     }
 
     /** The options as given or by default, for summary.json: name and value, without output paths.

@@ -65,8 +65,8 @@ DescribesDeployment(const std::string& option)
                                                 "voters",
                                                 "warm-up"};
     const auto isItsFile = [&option](const RunFile& file) { return option == file.option; };
-    return ofOneRun.count(option) == 0 && !option.starts_with("fault") &&
-           std::none_of(RunFiles().begin(), RunFiles().end(), isItsFile);
+    return !ofOneRun.contains(option) && !option.starts_with("fault") &&
+           std::ranges::none_of(RunFiles(), isItsFile);
 }
 
 } // namespace
@@ -114,14 +114,14 @@ RecordOptions(const po::options_description& description,
     }
     recorded["nodes"] = {std::to_string(options.topology.servers)};
     // Another program has another default.
-    const bool namesProtocol = !RegisteredProtocolNames().empty() && values.count("servers") == 0;
+    const bool namesProtocol = !RegisteredProtocolNames().empty() && !values.contains("servers");
     if (namesProtocol)
     {
         recorded["protocol"] = {options.protocol};
     }
     // Without --nodes, powers and regions give the number of servers.
     const bool hasOtherCount =
-        values.count("powers") > 0 || options.topology.name.starts_with("wan:");
+        values.contains("powers") || options.topology.name.starts_with("wan:");
     std::string& deployment = options.deployment.emplace();
     std::set<std::string> changed;
     const auto addToCommands = [&](const std::string& name, const std::string& option) {
@@ -131,13 +131,13 @@ RecordOptions(const po::options_description& description,
     };
     for (const auto& [name, texts] : recorded)
     {
-        if (LEFT_OUT.count(name) > 0)
+        if (LEFT_OUT.contains(name))
         {
             continue;
         }
-        const bool isGiven = values.count(name) > 0 || (name == "protocol" && namesProtocol);
+        const bool isGiven = values.contains(name) || (name == "protocol" && namesProtocol);
         const bool isDefault =
-            !isGiven || (defaults.count(name) > 0 && TextsOf(defaults[name]) == texts &&
+            !isGiven || (defaults.contains(name) && TextsOf(defaults[name]) == texts &&
                          !(name == "nodes" && hasOtherCount));
         const bool isSwitch = description.find(name, false).semantic()->max_tokens() == 0;
         for (const std::string& text : texts)

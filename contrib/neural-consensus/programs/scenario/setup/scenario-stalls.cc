@@ -29,7 +29,7 @@ namespace
 const StallSource*
 SourceOf(const std::vector<StallSource>& sources, uint32_t server)
 {
-    const auto found = std::find_if(sources.begin(), sources.end(), [server](const auto& source) {
+    const auto found = std::ranges::find_if(sources, [server](const auto& source) {
         return source.server == server;
     });
     return found != sources.end() ? &*found : nullptr;
@@ -103,13 +103,13 @@ InstallStalls(const std::vector<StallSource>& sources, const NodeContainer& serv
             const double share = first + (own ? 0 : static_cast<double>(i) / servers.GetN());
             HostStalls::Install(servers.Get(i),
                                 source->life,
-                                std::chrono::round<stalls::Nanos>(share * source->life->Length()));
+                                std::chrono::round<Nanos>(share * source->life->Length()));
         }
         else if (source)
         {
             // Each begins at another moment of its cycles, as hosts do that have run for a while.
             const auto offset =
-                std::chrono::round<stalls::Nanos>(random->GetValue(1, 2) * std::chrono::minutes(5));
+                std::chrono::round<Nanos>(random->GetValue(1, 2) * std::chrono::minutes(5));
             HostStalls::Install(servers.Get(i),
                                 std::make_shared<stalls::HostLife>(
                                     stalls::MakeRandomLife(kind,
@@ -128,7 +128,7 @@ PausesOf(const NodeContainer& servers, Time end)
     for (uint32_t i = 0; i < servers.GetN(); ++i)
     {
         const Ptr<HostStalls> host = servers.Get(i)->GetObject<HostStalls>();
-        for (stalls::Nanos from(0); host;)
+        for (Nanos from(0); host;)
         {
             const std::optional<stalls::Pause> pause = host->NextPause(from);
             if (!pause || pause->start >= ToNanos(end))
@@ -136,10 +136,10 @@ PausesOf(const NodeContainer& servers, Time end)
                 break;
             }
             pauses.push_back({{pause->start, pause->start + pause->length}, i + 1});
-            from = pause->start + stalls::Nanos(1);
+            from = pause->start + Nanos(1);
         }
     }
-    std::stable_sort(pauses.begin(), pauses.end(), [](const auto& a, const auto& b) {
+    std::ranges::stable_sort(pauses, [](const auto& a, const auto& b) {
         return a.span.start < b.span.start;
     });
     return pauses;

@@ -35,7 +35,7 @@ SoonFirstScheduler::Insert(const Event& event)
         return;
     }
     m_heap.push_back(event);
-    std::push_heap(m_heap.begin(), m_heap.end(), IS_LATER);
+    std::ranges::push_heap(m_heap, IS_LATER);
 }
 
 bool
@@ -62,7 +62,7 @@ SoonFirstScheduler::RemoveNext()
     std::vector<Event>& events = IsNextSoon() ? m_soon : m_heap;
     if (&events == &m_heap)
     {
-        std::pop_heap(m_heap.begin(), m_heap.end(), IS_LATER);
+        std::ranges::pop_heap(m_heap, IS_LATER);
     }
     const Event next = events.back();
     events.pop_back();
@@ -77,7 +77,7 @@ SoonFirstScheduler::Remove(const Event& event)
     {
         std::erase_if(*events, isIt);
     }
-    std::make_heap(m_heap.begin(), m_heap.end(), IS_LATER);
+    std::ranges::make_heap(m_heap, IS_LATER);
 }
 
 } // namespace ns3

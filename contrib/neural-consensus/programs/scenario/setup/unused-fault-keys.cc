@@ -83,11 +83,10 @@ RulesOfKind(const faults::FaultSpec& fault,
         const bool costsNothing = !options.areReal && TakesNoTime<NodeCpu>(servers, "MessageCost");
         const std::string noCost =
             "messages take no time to handle; use delay, or set --ns3::NodeCpu::MessageCost";
-        return {{"", costsNothing && p.delay == faults::Nanos{}, noCost},
-                {"factor", costsNothing, noCost},
-                {"delay",
-                 options.areReal && p.delay > faults::Nanos{},
-                 "real servers are slowed by factor"}};
+        return {
+            {"", costsNothing && p.delay == Nanos{}, noCost},
+            {"factor", costsNothing, noCost},
+            {"delay", options.areReal && p.delay > Nanos{}, "real servers are slowed by factor"}};
     }
     case FaultKind::SLOW_DISK:
         return {{"", p.factor == 1, "it needs a factor above 1"},
@@ -95,8 +94,7 @@ RulesOfKind(const faults::FaultSpec& fault,
                  TakesNoTime<NodeDisk>(servers, "MedianLatency"),
                  "writes take no time; see --ns3::NodeDisk::MedianLatency"}};
     case FaultKind::CLOCK_SKEW:
-        return {
-            {"", p.offset == faults::Nanos{} && p.driftPpm == 0, "it needs an offset or a drift"}};
+        return {{"", p.offset == Nanos{} && p.driftPpm == 0, "it needs an offset or a drift"}};
     case FaultKind::DEGRADE:
         return {{"down",
                  p.outcome == faults::Outcome::RECOVER,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "unused-options.h"
 
+#include "model/codec/format.h"
 #include "model/detector/neural/model-file.h"
 #include "model/detector/neural/scorer-factory.h"
 #include "model/environment/host/nanos.h"
@@ -10,9 +11,7 @@
 #include "topology/topology-file.h"
 
 #include <algorithm>
-#include <iomanip>
 #include <iostream>
-#include <sstream>
 #include <stdexcept>
 
 namespace ns3
@@ -33,7 +32,7 @@ template <typename Items, typename Test>
 bool
 HasAny(const Items& items, const Test& test)
 {
-    return std::any_of(items.begin(), items.end(), test);
+    return std::ranges::any_of(items, test);
 }
 
 std::vector<OptionRule>
@@ -147,9 +146,9 @@ ReportUnused(const UnusedOption& unused, ScenarioOptions& options)
                              unused.name + (unused.value.empty() ? "" : "=" + unused.value) +
                              " has no effect: " + unused.reason;
     const auto typed = options.typed.find(unused.name);
-    const bool isTyped = typed != options.typed.end() &&
-                         (unused.value.empty() ||
-                          std::count(typed->second.begin(), typed->second.end(), unused.value) > 0);
+    const bool isTyped =
+        typed != options.typed.end() &&
+        (unused.value.empty() || std::ranges::contains(typed->second, unused.value));
     if (isTyped && !options.allowsUnused)
     {
         throw std::invalid_argument(line);
@@ -204,10 +203,9 @@ MayUseTcp(const ScenarioOptions& options)
 std::string
 WhyTooLate(Time start, const ScenarioOptions& options)
 {
-    std::ostringstream seconds;
-    seconds << std::setprecision(12) << start.GetSeconds();
-    return "it begins at " + seconds.str() + " s, after the end of the run, see --duration" +
-           (options.warmUp.IsZero() ? "" : ". Its time counts from the end of the warm-up");
+    return Format("it begins at {:.12g} s, after the end of the run, see --duration{}",
+                  start.GetSeconds(),
+                  options.warmUp.IsZero() ? "" : ". Its time counts from the end of the warm-up");
 }
 
 } // namespace ns3
