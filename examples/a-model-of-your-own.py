@@ -6,7 +6,7 @@
     build/bin/consensus-scenario --detector=neural:model=results/mine.pt --fault=host-crash@20s
 
 It sees one row of features at a time, and how they were on average of late, which it keeps for itself
-as the state of each peer. doc/how-to/own-model.md, "TorchScript", says what such a module has to offer.
+as the state of each peer. doc/design/plugins.md#torchscript says what such a module has to offer.
 """
 
 import sys
