@@ -1067,7 +1067,7 @@ local FITNESS = {
         "heartbeat.fitness.fresh_clients", "heartbeat.fitness.heard_clients", "heartbeat.fitness.chosen",
     }),
     when(function(m) return m.section_length > 22 end, {"heartbeat.fitness.condition"}), -- or here
-    when(function(m) return m.section_length > 23 end, {"heartbeat.fitness.motive"}), -- or here
+    when(function(m) return m.section_length > 23 end, {"heartbeat.fitness.motive"}), -- only in some older ones
 }
 
 WORDS.section = function(item)

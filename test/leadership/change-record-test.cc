@@ -25,11 +25,11 @@ struct Cluster
         const Nanos start = now;
         TrackRecord leader;
         changes.OnChange(now);
-        while (now - start < leastTerm || !changes.MayChange(now))
+        while (now - start < leastTerm || !changes.MayChange(now, urgency))
         {
             now += 1s;
             leader.Add(now, lateShare);
-            changes.Review(now, leader);
+            changes.Review(now, leader, isSlow);
         }
         return static_cast<int>((now - start) / 1s);
     }
@@ -47,6 +47,8 @@ struct Cluster
 
     ChangeRecord changes{0s};
     Nanos now{};
+    bool isSlow{false}; //!< each leader
+    Urgency urgency{Urgency::DOWNTIME};
 };
 
 } // namespace
@@ -59,6 +61,20 @@ TEST(ChangeRecord, UndoesOneFutileChangeAtOnceAndThenWaitsLongerEachTime)
 TEST(ChangeRecord, DelaysNoChangesThatCostClientsLittle)
 {
     EXPECT_EQ(Cluster().Terms(20, 0.3), std::vector(20, 3));
+}
+
+TEST(ChangeRecord, SlowLeadersDelayOnlyTheChangesForSlowness)
+{
+    Cluster cluster{.isSlow = true, .urgency = Urgency::SLOWNESS};
+    EXPECT_EQ(cluster.Terms(7, 0), (std::vector{3, 3, 8, 32, 128, 512, 512}));
+    cluster.urgency = Urgency::DOWNTIME;
+    EXPECT_EQ(cluster.Terms(2, 0), (std::vector{3, 3}));
+}
+
+TEST(ChangeRecord, OnlyTheLeastIntervalDelaysAChangeBeforeACrash)
+{
+    Cluster cluster{.changes = ChangeRecord(5s), .isSlow = true, .urgency = Urgency::CRASH};
+    EXPECT_EQ(cluster.Terms(5, 1), std::vector(5, 5));
 }
 
 TEST(ChangeRecord, ShortensTheWaitAfterEachGoodLeader)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Whole clusters in which a server lies about its condition, its motive, or that it leads.
+// Whole clusters in which a server lies about its condition, or that it leads.
 #include "model/leadership/fitness.h"
 #include "support/temporary-folder.h"
 
@@ -75,10 +75,10 @@ HasLeftFailing(PeerStatus& status, Fitness& fitness, Nanos elapsed)
 }
 
 void
-KeepsLeavingForLatency(PeerStatus& status, Fitness& fitness, Nanos elapsed)
+KeepsLeaving(PeerStatus& status, Fitness& fitness, Nanos elapsed)
 {
     status.coordinator = elapsed % 3s < 2s;
-    fitness.motive = Motive::LATENCY;
+    fitness.condition = Condition::FAILING;
 }
 
 void
@@ -96,7 +96,7 @@ class LyingServer : public ::testing::Test
     {
         faults::RegisterLie<FalseFitness<IsFailing>>("byzantine-failing");
         faults::RegisterLie<FalseFitness<HasLeftFailing>>("byzantine-left");
-        faults::RegisterLie<FalseFitness<KeepsLeavingForLatency>>("byzantine-leaving");
+        faults::RegisterLie<FalseFitness<KeepsLeaving>>("byzantine-leaving");
         faults::RegisterLie<FalseFitness<LeadsInALaterTerm>>("byzantine-leading");
     }
 

@@ -10,7 +10,7 @@ namespace ns3::leadership::test
 
 using detection::FailureClass;
 
-TEST(OwnDiagnosis, ALeaderHeedsTheFirstReportAtOnceAndEachFurtherOneLater)
+TEST(OwnDiagnosis, AServerIsFailingForAMinuteOfSlownessOrAfterAWarning)
 {
     const struct
     {
@@ -21,49 +21,22 @@ TEST(OwnDiagnosis, ALeaderHeedsTheFirstReportAtOnceAndEachFurtherOneLater)
         {1s, FailureClass::SLOW, Condition::FAILING},
         {14s, FailureClass::HEALTHY, Condition::FAILING},
         {2s, FailureClass::HEALTHY, Condition::HEALTHY},
-        {1s, FailureClass::SLOW, Condition::HEALTHY}, // the second time takes 2 s
-        {2s, FailureClass::SLOW, Condition::FAILING},
-        {16s, FailureClass::HEALTHY, Condition::HEALTHY},
-        {7s, FailureClass::SLOW, Condition::HEALTHY}, // and the third 8 s
-        {2s, FailureClass::SLOW, Condition::FAILING},
+        {1s, FailureClass::SLOW, Condition::FAILING},
         {60s, FailureClass::SLOW, Condition::IMPAIRED},
         {1s, FailureClass::PRE_FAILURE, Condition::FAILING},
-        {301s, FailureClass::HEALTHY, Condition::HEALTHY},
-        {1s, FailureClass::SLOW, Condition::FAILING}, // all is forgotten
     };
 
-    OwnDiagnosis diagnosis(PERIOD);
+    OwnDiagnosis diagnosis;
     Nanos now{};
     for (const auto& step : timeline)
     {
         Condition condition{};
         for (const Nanos end = now + step.length; now < end; now += PERIOD)
         {
-            condition = diagnosis.Review(now, step.report, true);
+            condition = diagnosis.Review(now, step.report);
         }
         EXPECT_EQ(condition, step.atEnd) << "at " << InSeconds(now) << " s";
     }
-}
-
-TEST(RecurringReason, TheWaitGrowsUpToItsLimitWithAnyPeriod)
-{
-    const auto waitsWith = [](Nanos period) {
-        RecurringReason reason(period, 12s);
-        std::vector<Nanos> waits;
-        for (Nanos begin = -100s; begin < 400s; begin += 100s)
-        {
-            Nanos wait{};
-            while (wait < 50s && !reason.Observe(begin + wait))
-            {
-                wait += period;
-            }
-            reason.CountMove();
-            waits.push_back(wait);
-        }
-        return waits;
-    };
-    EXPECT_EQ(waitsWith(100ms), (std::vector<Nanos>{0s, 2s, 8s, 12s, 12s}));
-    EXPECT_EQ(waitsWith(3s), (std::vector<Nanos>{0s, 3s, 9s, 12s, 12s}));
 }
 
 TEST(OwnDiagnosis, OnAWanALeaderLeavesForHealthyPeersIfAMajorityReportsIt)

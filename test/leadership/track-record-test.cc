@@ -34,12 +34,12 @@ TEST(TrackRecord, BlamesAServerOnlyForWhatAnotherOneAvoided)
     EXPECT_GT(RecordOf({1, 1, 1}).ExcessOver({}, 1s), 0) << "a new leader does not go back to it";
 }
 
-TEST(TrackRecord, IsHeldAgainstAServerForLongerEachTime)
+TEST(TrackRecord, IsHeldAgainstAServerForAQuarterOfAnHourAfterEachBadChance)
 {
     const TrackRecord good = RecordOf({0, 0, 0});
     TrackRecord bad = RecordOf({1, 1});
     Nanos now = 0s;
-    for (const Nanos backOff : {15min, 30min, 60min})
+    for (const Nanos backOff : {15min, 15min})
     {
         now += backOff;
         EXPECT_GT(bad.ExcessOver(good, now - 1s), 0);

@@ -104,9 +104,8 @@ class Acting(unittest.TestCase):
 
     def test_a_transfer_holds_for_its_time_or_until_clients_lose_requests(self):
         self.assertEqual(self.act(NEAR_ONE, "--duration=60s"), [])
-        # Leadership has moved for latency in the warm-up, so that reason now has to last for 2 s.
         for option, earliest, latest in [(NO_HOLD, 12, 13),
-                                         ("--ns3::ElectionAdviser::OperatorHold=20s", 32, 34),
+                                         ("--ns3::ElectionAdviser::OperatorHold=20s", 30, 32),
                                          ("--fault=slow-link@10s:node=2,delay=150ms,jitter=0s", 20, 25),
                                          ("--fault=host-crash@10s:node=2", 20, 21)]:
             _, moved = self.act(NEAR_ONE, "--duration=30s", option)[0]
@@ -171,20 +170,24 @@ class Load(unittest.TestCase):
                 before = [row["server"] for row in leaders if float(row["time_s"]) < float(crash["start_s"])]
                 self.assertNotEqual(before[-1], crash["target"])
 
-    def test_a_lossy_leader_whose_transfers_fail_steps_down(self):
-        def run(*options):
-            brief = subprocess.run(
-                [PROGRAM, "--brief", "--stack=auto", "--warm-up=1min", "--duration=120s", "--nodes=3",
-                 *self.LINK, "--request-rate=50", "--load-start=0s",
-                 "--fault=omission@20s+100s:node=leader,loss=0.6,direction=out", *options],
-                check=True, capture_output=True, text=True).stdout
-            given_up = re.search(r"(\d+) GIVEN UP", brief)
-            return int(given_up[1]) if given_up else 0, " ".join(brief.split())
+    def with_lossy_leader(self, *options):
+        """Returns the requests that were given up, and the printed text."""
+        brief = subprocess.run(
+            [PROGRAM, "--brief", "--stack=auto", "--warm-up=1min", "--duration=120s", "--nodes=3",
+             *self.LINK, "--request-rate=50", "--load-start=0s",
+             "--fault=omission@20s+100s:node=leader,loss=0.6,direction=out", *options],
+            check=True, capture_output=True, text=True).stdout
+        given_up = re.search(r"(\d+) GIVEN UP", brief)
+        return int(given_up[1]) if given_up else 0, " ".join(brief.split())
 
+    def test_a_lossy_leader_leaves_early_or_steps_down_once_its_transfers_fail(self):
         for seed in ("--seed=3", "--seed=20"):
             with self.subTest(seed):
-                given_up, brief = run(seed, "--act-on=neural")
-                self.assertLessEqual(given_up, run(seed)[0] / 3)
+                without_acting, _ = self.with_lossy_leader(seed)
+                self.assertLessEqual(self.with_lossy_leader(seed, "--act-on=neural")[0], without_acting / 20)
+                # The interval holds the leader until its backlog is too long for a transfer.
+                given_up, brief = self.with_lossy_leader(seed, "--act-on=neural:change-interval=40s")
+                self.assertLessEqual(given_up, without_acting / 3)
                 self.assertRegex(brief, r"\d+ failed transfers, .* 1 leader stepped down")
 
 

@@ -65,9 +65,23 @@ ClusterEstimate::ElectionCost() const
 }
 
 bool
-ClusterEstimate::MayChange(Nanos now) const
+ClusterEstimate::MayChange(Nanos now, Urgency urgency) const
 {
-    return m_changes.MayChange(now);
+    return m_changes.MayChange(now, urgency);
+}
+
+void
+ClusterEstimate::ReviewChange(Nanos now)
+{
+    const ServerRecord& leader = LatestLeader();
+    double quickest = m_own.DelayLoss();
+    for (const ServerRecord* peer : AnsweringPeers(now))
+    {
+        quickest = std::min(quickest, peer->DelayLoss());
+    }
+    const bool isSlow = leader.fitness.condition == Condition::FAILING ||
+                        UnheardShare(leader) > 0 || IsClearGain({leader.DelayLoss()}, {quickest});
+    m_changes.Review(now, leader.asLeader, isSlow);
 }
 
 /**

@@ -4,7 +4,6 @@
 #include "silence-forecast.h"
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <utility>
 #include <vector>
@@ -69,7 +68,6 @@ ClusterEstimate::ClusterEstimate(const Settings& settings,
       m_forecaster(std::move(forecaster)),
       m_paths(std::move(paths)),
       m_own(settings.period),
-      m_diagnosis(settings.period),
       m_changes(settings.changeInterval)
 {
 }
@@ -83,7 +81,7 @@ ClusterEstimate::Start(Nanos now)
     }
     m_own.Restart();
     m_bottleneck = {};
-    m_diagnosis = OwnDiagnosis(m_settings.period); // the crash has proved it right
+    m_diagnosis = {}; // the crash has proved it right
     m_own.fitness.condition = Condition::HEALTHY;
     m_own.fitness.commit = m_own.fitness.commitAsSuccessor = NO_MAJORITY;
     for (auto& [id, peer] : m_peers)
@@ -114,24 +112,18 @@ ClusterEstimate::OnTimer(Nanos now, const OwnReadings& readings)
     m_own.fitness.freshClients = readings.freshClients;
     m_own.fitness.heardClients = readings.heardClients;
     m_own.report = ReportOfMajority(now);
-    m_own.cause = CauseOfMajority(now);
     m_bottleneck.Review(now, m_own, AnsweringPeers(now));
-    m_changes.Review(now, LatestLeader().asLeader);
-    ReviewLoad(now);
-    if (m_own.report == FailureClass::SLOW && m_own.Leads() && IsLeaderLoaded(now))
-    {
-        m_own.report = FailureClass::HEALTHY; // the next leader would get the same report
-    }
-    m_own.fitness.condition = m_diagnosis.Review(now, m_own.report, m_own.Leads());
+    ReviewChange(now);
+    m_own.fitness.condition = m_diagnosis.Review(now, m_own.report);
     CountClients(now, readings.knownClients);
     return silence;
 }
 
 /** @return the own record if no leader was seen yet */
-ServerRecord&
-ClusterEstimate::LatestLeader()
+const ServerRecord&
+ClusterEstimate::LatestLeader() const
 {
-    return m_leader.value_or(OWN) == OWN ? m_own : Peer(*m_leader);
+    return m_leader.value_or(OWN) == OWN ? m_own : m_peers.at(*m_leader);
 }
 
 /** A count needs a second server, or clients that this one has known: a liar cannot invent any. */
@@ -169,8 +161,8 @@ ClusterEstimate::Add(uint32_t id, ServerRecord& server, const detection::PeerArr
     {
         if (m_leader && m_leader != id)
         {
+            ReviewChange(message.arrived); // the last leader may have told only now why it left
             m_changes.OnChange(message.arrived);
-            m_lastLeader = {*m_leader, m_term};
         }
         m_leader = id;
         m_termSince = message.status.attempt > m_term ? message.arrived : m_termSince;
@@ -263,24 +255,6 @@ ClusterEstimate::ReportOfMajority(Nanos now) const
         return FailureClass::HEALTHY;
     }
     return failing >= slow ? FailureClass::PRE_FAILURE : FailureClass::SLOW;
-}
-
-/** @return the cause on which these detectors agree, or NONE */
-neural::FailureCause
-ClusterEstimate::CauseOfMajority(Nanos now) const
-{
-    const std::vector<const ServerRecord*> voters = VotingPeers();
-    std::array<std::size_t, neural::CAUSE_COUNT + 1> counts{};
-    for (const ServerRecord* peer : voters)
-    {
-        const neural::FailureCause cause = peer->fitness.cause;
-        if (Answers(*peer, now) &&
-            2 * ++counts.at(static_cast<std::size_t>(cause)) > voters.size() + 1)
-        {
-            return cause;
-        }
-    }
-    return neural::FailureCause::NONE;
 }
 
 const Settings&
@@ -413,8 +387,7 @@ ClusterEstimate::IsFailedLeader(const ServerRecord& peer, Nanos now) const
 {
     const bool isOnTrial =
         m_changes.IsOnTrial(now) && now - m_termSince > JUDGED_REPORTS * TrackRecord::STEP;
-    if (!peer.Leads() || !isOnTrial || !MayChange(now) || IsLeaderLoaded(now) ||
-        m_bottleneck.IsSeen(now) ||
+    if (!peer.Leads() || !isOnTrial || !MayChange(now) || m_bottleneck.IsSeen(now) ||
         peer.asLeader.LostInLast(JUDGED_REPORTS) < JUDGED_REPORTS * MOST_REQUESTS)
     {
         return false;

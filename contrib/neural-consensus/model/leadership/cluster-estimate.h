@@ -119,12 +119,6 @@ class ClusterEstimate
      */
     bool IsFailedLeader(const ServerRecord& peer, Nanos now) const;
 
-    /**
-     * @return whether the leader is slow only because it leads. Slowness of this cause has then
-     *         followed the leadership twice, and the delays are not much longer than before.
-     */
-    bool IsLeaderLoaded(Nanos now) const;
-
     const BottleneckWatch& GetBottleneck() const;
 
     /** @return whether one loss is so far below another that a change of the leader is worth it */
@@ -147,22 +141,19 @@ class ClusterEstimate
     Nanos ElectionCost() const;
 
     /** @return whether Settings::changeInterval, and any back-off, have passed since a change */
-    bool MayChange(Nanos now) const;
+    bool MayChange(Nanos now, Urgency urgency = Urgency::DOWNTIME) const;
 
   private:
     static constexpr uint32_t OWN = 0; //!< no peer has this id
 
     Nanos Add(uint32_t id, ServerRecord& server, const detection::PeerArrival& message);
-    ServerRecord& LatestLeader();
+    const ServerRecord& LatestLeader() const;
     void CountClients(Nanos now, uint16_t known);
-    void ReviewLoad(Nanos now);
-    void TakeWordOfLastLeader(Nanos now);
-    void ForgetPastSlowness(Nanos now);
+    void ReviewChange(Nanos now);
     std::vector<const ServerRecord*> VotingPeers() const;
     std::vector<const ServerRecord*> AnsweringPeers(Nanos now) const;
     Nanos CommitTime(Nanos now, Nanos write, bool countsLeader) const;
     detection::FailureClass ReportOfMajority(Nanos now) const;
-    neural::FailureCause CauseOfMajority(Nanos now) const;
     bool Answers(const ServerRecord& peer, Nanos now) const;
     bool IsTroubleCommon(Nanos now) const;
     double CrashRisk(const ServerRecord& server, Nanos now) const;
@@ -181,10 +172,7 @@ class ClusterEstimate
     std::optional<uint32_t> m_leader; //!< the latest one that was seen
     uint64_t m_term{0};               //!< of that leader
     Nanos m_termSince{};
-    std::optional<std::pair<uint32_t, uint64_t>> m_lastLeader; //!< before that one, and its term
-    std::optional<Nanos> m_slowAt;                             //!< when a leader was last slow
-    std::optional<Nanos> m_loadedAt; //!< when load last explained the leader's delays
-    uint16_t m_clients{0};           //!< that a leader should hear
+    uint16_t m_clients{0}; //!< that a leader should hear
 };
 
 } // namespace ns3::leadership

@@ -15,10 +15,9 @@
  * 1. ElectionAdviser takes it from the host's HeartbeatMonitor, with the sender's Fitness.
  * 2. ServerRecord adds it to what is known of the sender. OwnDiagnosis takes its report.
  * 3. ClusterEstimate turns these records into the loss under each server as leader. What clients
- *    really got under a server, its TrackRecord, outweighs that estimate. These records
- *    also show whether a leader is slow only because it leads.
- * 4. On the leader, RankSuccessors() orders the peers and AdviseTransfer() names a better one,
- * which TransferBackOff may delay. On a follower, PatienceRule limits the wait for a silent leader.
+ *    really got under a server, its TrackRecord, outweighs that estimate.
+ * 4. On the leader, RankSuccessors() orders the peers and AdviseTransfer() names a better one. On a
+ *    follower, PatienceRule limits the wait for a silent leader. The ChangeRecord may delay both.
  * 5. The server's core gets this advice, and decides (raft::ElectionAdvice).
  */
 namespace ns3::leadership
@@ -50,7 +49,7 @@ constexpr Nanos FAILOVER = std::chrono::milliseconds(1500);
 /** The loss if all requests are late or unanswered: 3 % of them outweigh 90 ms of each request. */
 constexpr double LOSS_OF_LATE_REQUESTS = 30;
 
-/** A leader fails its clients from this share of late or unheard requests on. */
+/** A leader fails its clients from this share of late requests on. */
 constexpr double MOST_REQUESTS = 0.5;
 
 /** Estimates are for the next seconds. Raft lets a new leader stay at least this long. */
@@ -59,7 +58,7 @@ constexpr Nanos HORIZON = std::chrono::seconds(2);
 /** Reports on a server come and go for about this long after a pause or a fault. */
 constexpr Nanos AFTERMATH = std::chrono::seconds(15);
 
-/** For about this long, a server remembers failures, and the reasons for its transfers. */
+/** For about this long, a server remembers failures, and futile changes of the leader. */
 constexpr Nanos MEMORY = std::chrono::minutes(5);
 
 /** @return the loss if each request waits this much longer */

@@ -67,14 +67,7 @@ ElectionAdviser::RecordOutcomes(Nanos now)
         if (Watches(leader) || leader == m_monitor->GetHostId())
         {
             auto& record = Watches(leader) ? m_estimate->Peer(leader) : m_estimate->Own();
-            if (m_estimate->GetBottleneck().IsSeen(now))
-            {
-                record.asLeader.SkipReports(outcome.requests, outcome.late);
-            }
-            else
-            {
-                record.asLeader.TakeReports(now, outcome.requests, outcome.late);
-            }
+            record.asLeader.TakeReports(now, outcome.requests, outcome.late);
         }
     }
 }

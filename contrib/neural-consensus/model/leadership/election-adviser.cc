@@ -72,14 +72,12 @@ class ElectionAdviser::Section : public HeartbeatSection
             if (m_adviser.Watches(to))
             {
                 fitness.report = estimate.Peer(to).report;
-                fitness.cause = estimate.Peer(to).cause;
             }
             else
             {
                 estimate.NoteUnwatchedPeer();
             }
             fitness.isChosen = m_adviser.OperatorsChoice() == to;
-            fitness.motive = m_adviser.m_backOff->RecentMotive(m_adviser.m_clock->Monotonic());
             fitness.Write(out);
         }
     }
@@ -193,7 +191,6 @@ ElectionAdviser::OnLiveness(uint32_t /* host */, bool up)
                            model.empty() ? nullptr : m_detector->GetPaths());
         m_patience.emplace(*m_estimate);
     }
-    m_backOff.emplace(m_estimate->GetSettings().period);
     m_estimate->Start(m_clock->Monotonic());
     for (const uint32_t peer : m_monitor->GetWatched())
     {
@@ -271,7 +268,6 @@ ElectionAdviser::Review(uint32_t peer)
         // This alarm adds only cases with bad disks on most servers, where no leader is better.
         const bool counts = verdict && verdict->reason != neural::ReportReason::DISK_ALARM;
         record.report = counts ? verdict->failureClass : FailureClass::HEALTHY;
-        record.cause = counts ? verdict->cause : neural::FailureCause::NONE;
     }
     const detection::Opinion opinion = OpinionOf(peer);
     if (ActedOn(opinion) != ActedOn(std::exchange(m_waits[peer].announced, opinion)))
@@ -351,7 +347,6 @@ ElectionAdviser::OnTick()
     RecordOutcomes(now);
     ReviewSuccessors(now);
     ReviewHold(now);
-    m_backOff->WatchLeaders(*m_estimate, now);
     if (m_estimate->Own().Leads())
     {
         ConsiderTransfer(now);
@@ -402,11 +397,10 @@ void
 ElectionAdviser::ConsiderTransfer(Nanos now)
 {
     const leadership::ClusterEstimate& estimate = *m_estimate;
-    const leadership::Advice proposed =
+    const leadership::Advice advice =
         m_hold.Holds()           ? leadership::Advice{{}, "the operator has chosen this leader"}
         : m_basis == Basis::HEAP ? leadership::AdviseByHeap(estimate, now)
                                  : leadership::AdviseTransfer(estimate, now);
-    const leadership::Advice advice = m_backOff->Restrain(proposed, estimate, now);
     if (std::exchange(m_loggedReason, advice.reason) != advice.reason)
     {
         NS_LOG_INFO("At time " << Simulator::Now().As(Time::S) << " server "
@@ -417,13 +411,8 @@ ElectionAdviser::ConsiderTransfer(Nanos now)
     }
     for (const uint32_t successor : advice.successors)
     {
-        using enum raft::TransferCause;
-        const leadership::Loss loss = estimate.OwnLoss(now);
-        const bool isSlow =
-            loss.slowness > loss.silences + loss.crashRisk && m_basis != Basis::HEAP;
-        if (m_transfer(successor, isSlow ? SLOWNESS : EXPECTED_OUTAGE))
+        if (m_transfer(successor, advice.cause))
         {
-            m_backOff->OnTransfer(advice.motive, now);
             return;
         }
     }

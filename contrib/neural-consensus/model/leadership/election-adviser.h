@@ -4,7 +4,7 @@
 
 #include "operator-hold.h"
 #include "patience-rule.h"
-#include "transfer-back-off.h"
+#include "transfer-rule.h"
 
 #include "ns3/event-id.h"
 #include "ns3/nstime.h"
@@ -120,7 +120,6 @@ class ElectionAdviser : public Object, public detection::SuspicionSource
     std::optional<leadership::ClusterEstimate> m_estimate;
     std::optional<leadership::PatienceRule> m_patience;
     leadership::OperatorHold m_hold;
-    std::optional<leadership::TransferBackOff> m_backOff; //!< made at each start
     Transfer m_transfer;
     std::map<uint32_t, Wait> m_waits;    //!< by peer
     std::vector<uint32_t> m_ranking;     //!< of the successors, as the server was told last

@@ -3,7 +3,6 @@
 #define FITNESS_H
 
 #include "ns3/failure-class.h"
-#include "ns3/neural-types.h"
 #include "ns3/peer-arrival.h"
 
 #include <cstdint>
@@ -22,14 +21,6 @@ enum class Condition : uint8_t
     IMPAIRED //!< slow for a long time, without a crash
 };
 
-/** What a transfer is to spare the clients. */
-enum class Motive : uint8_t
-{
-    DOWNTIME, //!< a pause, a crash, or what they have really lost under this leader
-    LOST_CLIENTS,
-    LATENCY
-};
-
 /** What a server that takes part in the choice of a leader tells a peer with each heartbeat. */
 struct Fitness
 {
@@ -43,8 +34,6 @@ struct Fitness
     uint16_t heardClients{0};  //!< that it has heard in the last seconds
     bool isChosen{false};      //!< whether the operator has just asked the receiver to lead
     Condition condition{Condition::HEALTHY}; //!< of the sender
-    Motive motive{Motive::DOWNTIME};         //!< of a transfer that the sender has just begun
-    neural::FailureCause cause{neural::FailureCause::NONE}; //!< of `report`
 
     /** Appends the bytes that fitness.cc lists. */
     void Write(std::string& out) const;

@@ -10,31 +10,17 @@ namespace
 /** A server that is slow for longer, without a report of `pre-failure`, is not about to crash. */
 constexpr Nanos CRASH_EXPECTED_WITHIN = std::chrono::minutes(1);
 
-/** Few diagnoses come much earlier before the crash. */
-constexpr Nanos LONGEST_WAIT_FOR_REPORTS = std::chrono::seconds(8);
-
 } // namespace
 
-OwnDiagnosis::OwnDiagnosis(Nanos period)
-    : m_reports(period, LONGEST_WAIT_FOR_REPORTS)
-{
-}
-
 Condition
-OwnDiagnosis::Review(Nanos now, detection::FailureClass report, bool leads)
+OwnDiagnosis::Review(Nanos now, detection::FailureClass report)
 {
     using detection::FailureClass;
-    const bool isUrgent = report == FailureClass::PRE_FAILURE;
-    if (report != FailureClass::HEALTHY && (m_reports.Observe(now) || m_reportedAt || isUrgent))
+    if (report != FailureClass::HEALTHY)
     {
-        const bool wasFailing = m_reportedAt && now < m_failingUntil;
-        if (!m_reportedAt || isUrgent)
+        if (!m_reportedAt || report == FailureClass::PRE_FAILURE)
         {
             m_failingUntil = now + CRASH_EXPECTED_WITHIN;
-            if (leads && !wasFailing)
-            {
-                m_reports.CountMove();
-            }
         }
         m_reportedAt = now;
     }

@@ -2,8 +2,8 @@
 #ifndef OWN_DIAGNOSIS_H
 #define OWN_DIAGNOSIS_H
 
+#include "costs.h"
 #include "fitness.h"
-#include "recurring-reason.h"
 
 #include <optional>
 
@@ -17,19 +17,14 @@ namespace ns3::leadership
 class OwnDiagnosis
 {
   public:
-    /** @param period of the heartbeats */
-    explicit OwnDiagnosis(Nanos period);
-
     /**
      * Called once a period.
      * @param now the time
      * @param report of the majority: `healthy`, `slow` or `pre-failure`
-     * @param leads whether the server is the leader
      */
-    Condition Review(Nanos now, detection::FailureClass report, bool leads);
+    Condition Review(Nanos now, detection::FailureClass report);
 
   private:
-    RecurringReason m_reports;
     std::optional<Nanos> m_reportedAt; //!< the last time; nothing while the server is healthy
     Nanos m_failingUntil{};
 };

@@ -42,7 +42,6 @@ ServerRecord::Restart()
     m_heartbeat.reset();
     m_message.reset();
     fitness.report = report = detection::FailureClass::HEALTHY;
-    fitness.cause = cause = neural::FailureCause::NONE;
 }
 
 Nanos
@@ -102,7 +101,6 @@ void
 ServerRecord::AddCrash(Nanos now)
 {
     m_failures.Add(now);
-    asLeader.ForgetSlowness(); // it may have come from the fault
 }
 
 void

@@ -101,7 +101,6 @@ class ServerRecord
     Fitness fitness; //!< as it told last
     //! What the observer's detector reports of it
     detection::FailureClass report{detection::FailureClass::HEALTHY};
-    neural::FailureCause cause{neural::FailureCause::NONE}; //!< of `report`
 
   private:
     /** Counts events, each of which counts e times less after `memory`. */

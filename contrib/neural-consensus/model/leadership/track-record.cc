@@ -2,7 +2,6 @@
 #include "track-record.h"
 
 #include <algorithm>
-#include <cmath>
 #include <numeric>
 #include <utility>
 
@@ -21,10 +20,8 @@ constexpr double SHARE_BY_CHANCE = 0.004;
 constexpr double FACTOR_BY_CHANCE = 2;
 constexpr double MOST_BY_CHANCE = 0.4;
 
-/** The first back-off lasts so many times the lost time, so further chances cost clients little. */
-constexpr double BACK_OFF_FACTOR = 1000;
-constexpr double LONGEST_FIRST_BACK_OFF_SECONDS = 900;
-constexpr int MOST_BACK_OFF_DOUBLINGS = 6;
+/** A further chance costs clients a few seconds, so it comes only this long after the last. */
+constexpr Nanos BAD_RECORD_LASTS = std::chrono::minutes(15);
 
 } // namespace
 
@@ -47,19 +44,11 @@ TrackRecord::TakeReports(Nanos now, uint64_t requests, uint64_t late)
 }
 
 void
-TrackRecord::SkipReports(uint64_t requests, uint64_t late)
-{
-    m_requests = requests;
-    m_late = late;
-}
-
-void
 TrackRecord::Add(Nanos now, double lateShare)
 {
     const auto worst = [this] { return *std::ranges::max_element(m_lateShares); };
     if (IsBad() && !IsKnown(now))
     {
-        m_badChances = std::min(m_badChances + 1, MOST_BACK_OFF_DOUBLINGS);
         m_lateShares = {worst()}; // so the next bad second is not excused
     }
     m_ledAt = now;
@@ -67,7 +56,6 @@ TrackRecord::Add(Nanos now, double lateShare)
     if (m_lateShares.size() > SECONDS_KEPT)
     {
         m_lateShares.pop_front();
-        m_badChances = IsBad() ? m_badChances : 0;
     }
     m_lost = std::accumulate(m_lateShares.begin(), m_lateShares.end(), 0.0) - worst();
 }
@@ -104,43 +92,6 @@ TrackRecord::IsShort() const
     return m_lateShares.size() < SECONDS_KEPT / 10;
 }
 
-void
-TrackRecord::AddSlowness(uint64_t term, neural::FailureCause cause, double loss)
-{
-    for (const auto each : {cause, neural::FailureCause::NONE})
-    {
-        Terms& terms = m_slowTerms[each];
-        terms.count += std::exchange(terms.last, term) != term ? 1 : 0;
-    }
-    m_worstSlowness = std::max(m_worstSlowness, loss);
-}
-
-void
-TrackRecord::ForgetSlowness()
-{
-    m_slowTerms.clear();
-    ForgetWorstSlowness();
-}
-
-void
-TrackRecord::ForgetWorstSlowness()
-{
-    m_worstSlowness = 0;
-}
-
-int
-TrackRecord::SlowTerms(neural::FailureCause cause) const
-{
-    const auto terms = m_slowTerms.find(cause);
-    return terms == m_slowTerms.end() ? 0 : terms->second.count;
-}
-
-double
-TrackRecord::WorstSlowness() const
-{
-    return m_worstSlowness;
-}
-
 bool
 TrackRecord::IsBad() const
 {
@@ -150,9 +101,7 @@ TrackRecord::IsBad() const
 bool
 TrackRecord::IsKnown(Nanos now) const
 {
-    const double first = std::min(BACK_OFF_FACTOR * m_lost, LONGEST_FIRST_BACK_OFF_SECONDS);
-    return !m_lateShares.empty() &&
-           (!IsBad() || InSeconds(now - m_ledAt) < std::ldexp(first, m_badChances));
+    return !m_lateShares.empty() && (!IsBad() || now - m_ledAt < BAD_RECORD_LASTS);
 }
 
 } // namespace ns3::leadership

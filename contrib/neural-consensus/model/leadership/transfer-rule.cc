@@ -59,21 +59,27 @@ LossOfMoving(Loss estimated, const TrackRecord& leader, const TrackRecord& peer,
     return estimated;
 }
 
-/** @return the advice to move for a gain, without successors */
-Advice
+/** Why a leader should leave for one peer. */
+struct Reason
+{
+    const char* text{""};
+    Urgency urgency{Urgency::DOWNTIME};
+};
+
+Reason
 Explain(const ClusterEstimate& estimate, const Loss& from, const Loss& to)
 {
     if (to.crashRisk < from.crashRisk)
     {
-        return {{}, "a majority reports a failing resource here"};
+        return {"a majority reports a failing resource here", Urgency::SLOWNESS};
     }
     if (from.silences - to.silences >= from.slowness - to.slowness)
     {
-        return {{}, "a pause or a failure is likelier here"};
+        return {"a pause or a failure is likelier here", Urgency::DOWNTIME};
     }
-    return estimate.UnheardShare(estimate.Own()) > 0
-               ? Advice{{}, "some clients do not reach this server", Motive::LOST_CLIENTS}
-               : Advice{{}, "requests would be clearly quicker there", Motive::LATENCY};
+    return {estimate.UnheardShare(estimate.Own()) > 0 ? "some clients do not reach this server"
+                                                      : "requests would be clearly quicker there",
+            Urgency::SLOWNESS};
 }
 
 } // namespace
@@ -81,18 +87,17 @@ Explain(const ClusterEstimate& estimate, const Loss& from, const Loss& to)
 Advice
 AdviseTransfer(const ClusterEstimate& estimate, Nanos now)
 {
-    if (!estimate.MayChange(now))
+    const bool expectsCrash = estimate.Own().report == detection::FailureClass::PRE_FAILURE;
+    if (!estimate.MayChange(now, expectsCrash ? Urgency::CRASH : Urgency::DOWNTIME))
     {
         return {{}, TOO_SOON};
     }
     const Loss own = estimate.OwnLoss(now);
     std::vector<std::pair<double, uint32_t>> better;
-    std::map<uint32_t, Advice> whyLeave;
-    const bool isLoaded = estimate.IsLeaderLoaded(now);
+    std::map<uint32_t, Reason> whyLeave;
     const BottleneckWatch& bottleneck = estimate.GetBottleneck();
-    const char* whyStay = isLoaded                 ? "load makes each leader slow"
-                          : bottleneck.IsSeen(now) ? "a bottleneck may make each leader slow"
-                                                   : "no peer would be a clearly better leader";
+    const char* whyStay = bottleneck.IsSeen(now) ? "a bottleneck may make each leader slow"
+                                                 : "no peer would be a clearly better leader";
     for (const auto& [id, peer] : estimate.Peers())
     {
         const bool mayReturn = estimate.MayReturnTo(peer, now);
@@ -100,7 +105,7 @@ AdviseTransfer(const ClusterEstimate& estimate, Nanos now)
             return estimate.IsClearGain(from, to) ||
                    (mayReturn && estimate.IsWorthReturn(from, to));
         };
-        const bool isAsSlow = isLoaded || (bottleneck.IsSeen(now) && !bottleneck.Spares(peer, now));
+        const bool isAsSlow = bottleneck.IsSeen(now) && !bottleneck.Spares(peer, now);
         const Loss here =
             isAsSlow ? own : LossOfStaying(own, estimate.Own().asLeader, peer.asLeader, now);
         Loss estimated = estimate.LeastLossUnder(peer, now);
@@ -119,9 +124,8 @@ AdviseTransfer(const ClusterEstimate& estimate, Nanos now)
         if (pays(here, there))
         {
             better.emplace_back(there.Total() - here.Total(), id);
-            whyLeave[id] = seemsBetter
-                               ? Explain(estimate, own, estimated)
-                               : Advice{{}, "clients have lost less under an earlier leader"};
+            whyLeave[id] = seemsBetter ? Explain(estimate, own, estimated)
+                                       : Reason{"clients have lost less under an earlier leader"};
         }
         else if (seemsBetter)
         {
@@ -133,8 +137,15 @@ AdviseTransfer(const ClusterEstimate& estimate, Nanos now)
         return {{}, whyStay};
     }
     const std::vector<uint32_t> successors = InOrder(better);
-    const Advice& best = whyLeave.at(successors.front());
-    return {successors, best.reason, best.motive};
+    const Reason& best = whyLeave.at(successors.front());
+    if (!expectsCrash && !estimate.MayChange(now, best.urgency))
+    {
+        return {{}, TOO_SOON};
+    }
+    using enum raft::TransferCause;
+    return {successors,
+            best.text,
+            own.slowness > own.silences + own.crashRisk ? SLOWNESS : EXPECTED_OUTAGE};
 }
 
 Advice

@@ -4,6 +4,8 @@
 
 #include "cluster-estimate.h"
 
+#include "ns3/raft-types.h"
+
 #include <cstdint>
 #include <vector>
 
@@ -15,7 +17,7 @@ struct Advice
 {
     std::vector<uint32_t> successors; //!< the best one first; mostly none
     const char* reason{""};           //!< also for none; a literal sentence
-    Motive motive{Motive::DOWNTIME};
+    raft::TransferCause cause{raft::TransferCause::EXPECTED_OUTAGE};
 };
 
 /** @return for a leader: the peers under which clients would clearly lose less */

@@ -19,7 +19,7 @@ class RaftCore;
  * What a server makes of the health of others and of its own: questions that the core asks.
  * Derive from it for a policy of your own. Answers can cost time but never safety, and no progress
  * for good: promises, quorums, pre-votes and the hard election timeout stay with the core
- * (doc/reference/raft.md, "Health").
+ * (doc/reference/raft.md, "Acting on a detector").
  *
  * A policy is shared by servers and has no state; reasons are literal sentences.
  */

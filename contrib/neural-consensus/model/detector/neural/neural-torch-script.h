@@ -12,7 +12,7 @@ namespace ns3::neural
 
 /**
  * A TorchScript module that was made elsewhere, in the place of a model of this project. What it
- * has to offer is in doc/how-to/own-model.md, "TorchScript".
+ * has to offer is in doc/design/plugins.md, "TorchScript".
  * @param path of the file
  * @return it, at work
  * @throws std::runtime_error in one line that names the file and what was expected
