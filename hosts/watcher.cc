@@ -333,12 +333,10 @@ Watcher::KindOf(const Peer& peer, Nanos now) const
     {
         return "stopped"; // its host answers, and nobody listens there
     }
-    const bool isAlone = m_peers.size() > 1 && std::ranges::all_of(m_peers, [&](const auto& each) {
-                             const bool isSilent =
-                                 each->suspected || now - each->heard > 2 * each->period;
-                             return isSilent && !refuses(*each);
-                         });
-    return isAlone ? "cut off" : "silent";
+    const auto isSilent = [&](const auto& each) {
+        return (each->suspected || now - each->heard > 2 * each->period) && !refuses(*each);
+    };
+    return m_peers.size() > 1 && std::ranges::all_of(m_peers, isSilent) ? "cut off" : "silent";
 }
 
 /** Twice in a period: sends half of the heartbeats, and looks after all that has its time. */

@@ -22,7 +22,7 @@ for program in cmake ninja; do
   command -v $program >/dev/null || needs "the program $program"
 done
 # An older one would only say that it cannot read the presets.
-cmake --list-presets &>/dev/null || needs "CMake 4.4 or later"
+cmake --list-presets &>/dev/null || needs "CMake 4.4: run scripts/install-toolchain.sh ~/toolchain"
 preset=release
 if [ "${CI:-}" = true ]; then
   preset=ci

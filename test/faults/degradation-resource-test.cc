@@ -5,6 +5,7 @@
 #include <random>
 
 using namespace ns3::faults;
+using ns3::Nanos;
 using namespace std::chrono_literals;
 
 namespace

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 using namespace ns3::faults;
+using ns3::Nanos;
 using namespace std::chrono_literals;
 
 namespace

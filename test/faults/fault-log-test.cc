@@ -4,6 +4,7 @@
 #include <sstream>
 
 using namespace ns3::faults;
+using ns3::Nanos;
 using namespace std::chrono_literals;
 
 TEST(FaultLog, WritesFaultsByStartWithTheEndsTheyHave)

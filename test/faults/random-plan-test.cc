@@ -10,6 +10,7 @@
 #include <set>
 
 using namespace ns3::faults;
+using ns3::Nanos;
 using namespace std::chrono_literals;
 
 namespace

@@ -76,7 +76,7 @@ TEST(HeartbeatDetector, SaysWhatIsWrongWithADetector)
         return std::string(error);
     };
     EXPECT_NE(complaint("crystal-ball", MS).find("crystal-ball"), std::string::npos);
-    EXPECT_NE(complaint("neural:mistakes=-1", MS).find("mistakes"), std::string::npos);
+    EXPECT_NE(complaint("neural:mistakes=-1", MS).find("false-positives"), std::string::npos);
     EXPECT_NE(complaint("neural:model=none.ncm", MS).find("none.ncm"), std::string::npos);
     EXPECT_NE(complaint("neural", 0).find("period"), std::string::npos);
     EXPECT_NE(complaint("fixed-timeout:gossip=2", MS).find("alone"), std::string::npos);

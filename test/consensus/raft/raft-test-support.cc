@@ -79,7 +79,7 @@ Driver::Driver(uint32_t n, DurableState durable)
 }
 
 Driver::Driver(Config config, DurableState durable)
-    : core(std::move(config), std::move(durable))
+    : m_core(std::make_unique<RaftCore>(std::move(config), std::move(durable)))
 {
     Tick(Ms(0));
 }

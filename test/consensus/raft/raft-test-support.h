@@ -37,6 +37,8 @@ DurableState MakeDurable(Term term, ServerId vote, const std::vector<Term>& logT
  */
 class Driver
 {
+    std::unique_ptr<RaftCore> m_core; //!< a core cannot move, but a driver can
+
   public:
     explicit Driver(uint32_t n, DurableState durable = {});
     explicit Driver(Config config, DurableState durable = {});
@@ -60,7 +62,7 @@ class Driver
     const Update& Persist(uint64_t ticket);
     const Update& Step(Event event);
 
-    RaftCore core;
+    RaftCore& core{*m_core};
     Duration now{};
     double random{0};
     uint64_t lastTicket{0};

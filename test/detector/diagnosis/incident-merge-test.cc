@@ -16,6 +16,7 @@ namespace
 {
 
 using namespace ns3::neural;
+using ns3::Nanos;
 using namespace std::chrono_literals;
 
 constexpr uint32_t SERVERS = 5;

@@ -10,6 +10,7 @@ namespace
 {
 
 using namespace ns3::neural;
+using ns3::Nanos;
 
 /** @return the words of the incidents that these odds about server 1 open within a second */
 std::vector<std::string>

@@ -18,12 +18,12 @@ using namespace std::chrono_literals;
  * @return for each block, `m` if the votes count as missing at its end, and otherwise `.`
  */
 std::string
-MissingByBlock(const std::string& peer, VoteRecord::Nanos blockTime = 1s)
+MissingByBlock(const std::string& peer, ns3::Nanos blockTime = 1s)
 {
     VoteRecord record;
     std::string missing;
     uint64_t height = 100;
-    VoteRecord::Nanos now{};
+    ns3::Nanos now{};
     record.TakeVote(now, {2, 2}, {1, 0});
     for (const char block : peer)
     {

@@ -33,7 +33,7 @@ Watch(Host host,
       int hours,
       const std::function<void(PeerArrival&)>& change)
 {
-    const auto detector = detection::MakeFailureDetector("neural", {{"mistakes", mistakes}});
+    const auto detector = detection::MakeFailureDetector("neural", {{"false-positives", mistakes}});
     Outcome outcome;
     const int heartbeats = 36000 * hours;
     for (int i = 0; i < heartbeats; ++i)

@@ -7,6 +7,7 @@ namespace
 {
 
 using namespace ns3::judge;
+using ns3::Nanos;
 using namespace std::chrono_literals;
 using ns3::neural::FailureCause;
 using ns3::neural::FailureClass;

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 using namespace ns3::judge;
+using ns3::Nanos;
 using namespace std::chrono_literals;
 using nctest::FaultyRun;
 using ns3::neural::Incident;

@@ -7,6 +7,7 @@ namespace
 {
 
 using namespace ns3::judge;
+using ns3::Nanos;
 using namespace std::chrono_literals;
 
 /** What a path does to its 20 packets a second, until some time. */

@@ -13,6 +13,7 @@
 
 using namespace ns3::judge;
 using namespace ns3::neural;
+using ns3::Nanos;
 using namespace std::chrono_literals;
 using nctest::FaultyRun;
 

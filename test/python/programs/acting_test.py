@@ -137,6 +137,28 @@ class FutileChanges(Runs):
                      for seed in range(1, 5)]
         self.assertLess(max(elections), 10, elections)
 
+    def test_slow_leaders_of_the_past_do_not_hold_one_that_fails_its_clients(self):
+        pairs = ["1,2", "1,3", "2,3", "1,client-4", "2,client-4", "3,client-4"]
+        each_is_slow = [f"--fault=slow-link@{at}s+2s:node=leader,delay=20ms,jitter=0s"
+                        for at in range(5, 60, 2)]
+
+        def run(rows, *options):
+            (self.place / "network.csv").write_text("\n".join(
+                ["time,from,to,rtt,loss", *(f"{at},{pair},2ms," for at in (0, 1000) for pair in pairs[:3]),
+                 *rows]))
+            self.simulate("--warm-up=1min", "--nodes=3", "--topology=network.csv", "--act-on=neural",
+                          "--duration=120s", *each_is_slow, *options)
+            return [(float(row["time_s"]), row["server"]) for row in self.rows("run/roles.csv")
+                    if row["role"] == "leader"]
+
+        reachable = [f"0,{pair},2ms," for pair in pairs[3:]]
+        since, leader = run(reachable)[-1]
+        self.assertLess(since, 145)
+        cut_off = run([*reachable, *(f"{at},{leader},client-4,,1" for at in (145, 1000))])
+        late = run(reachable, "--fault=slow-link@85s:node=leader,delay=60ms,jitter=0s")
+        for leaders in cut_off, late:
+            self.assertTrue(any(145 < at < 165 for at, _ in leaders), leaders)
+
 
 class Load(unittest.TestCase):
     """From 65 s on, the requests keep the link or the processor of each leader busy."""

@@ -69,9 +69,10 @@ ChangeRecord::IsOnTrial(Nanos now) const
 bool
 ChangeRecord::MayChange(Nanos now, Urgency urgency) const
 {
-    const Nanos wait = std::max({m_leastInterval,
-                                 urgency <= Urgency::DOWNTIME ? m_losses.Wait() : 0ns,
-                                 urgency == Urgency::SLOWNESS ? m_slowness.Wait() : 0ns});
+    const Nanos wait =
+        std::max({m_leastInterval,
+                  urgency <= Urgency::DOWNTIME ? m_losses.Wait() : 0ns,
+                  urgency == Urgency::SLOWNESS ? std::max(m_slowness.Wait(), HORIZON) : 0ns});
     return !m_changedAt || now - *m_changedAt >= wait;
 }
 

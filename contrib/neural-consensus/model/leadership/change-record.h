@@ -14,9 +14,9 @@ namespace ns3::leadership
 /** Why a leader should go. The more urgent the reason, the fewer futile changes delay it. */
 enum class Urgency : uint8_t
 {
-    SLOWNESS, //!< it is slow, or some clients do not reach it
-    DOWNTIME, //!< it pauses, hangs, or has lost more requests than another one
-    CRASH     //!< a majority expects its crash within seconds
+    SLOWNESS, //!< it is slow, or a few clients do not reach it
+    DOWNTIME, //!< it pauses, hangs, or loses requests that another one would not
+    CRASH     //!< the majority's report is `pre-failure`
 };
 
 /**

@@ -65,6 +65,12 @@ ClusterEstimate::ElectionCost() const
 }
 
 bool
+ClusterEstimate::IsOnTrial(Nanos now) const
+{
+    return m_changes.IsOnTrial(now);
+}
+
+bool
 ClusterEstimate::MayChange(Nanos now, Urgency urgency) const
 {
     return m_changes.MayChange(now, urgency);
@@ -77,7 +83,7 @@ ClusterEstimate::ReviewChange(Nanos now)
     double quickest = m_own.DelayLoss();
     for (const ServerRecord* peer : AnsweringPeers(now))
     {
-        quickest = std::min(quickest, peer->DelayLoss());
+        quickest = peer->hasLied ? quickest : std::min(quickest, peer->DelayLoss());
     }
     const bool isSlow = leader.fitness.condition == Condition::FAILING ||
                         UnheardShare(leader) > 0 || IsClearGain({leader.DelayLoss()}, {quickest});

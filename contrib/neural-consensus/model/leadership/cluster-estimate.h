@@ -140,6 +140,9 @@ class ClusterEstimate
 
     Nanos ElectionCost() const;
 
+    /** @return as ChangeRecord::IsOnTrial() */
+    bool IsOnTrial(Nanos now) const;
+
     /** @return whether Settings::changeInterval, and any back-off, have passed since a change */
     bool MayChange(Nanos now, Urgency urgency = Urgency::DOWNTIME) const;
 

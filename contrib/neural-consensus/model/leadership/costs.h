@@ -52,7 +52,7 @@ constexpr double LOSS_OF_LATE_REQUESTS = 30;
 /** A leader fails its clients from this share of late requests on. */
 constexpr double MOST_REQUESTS = 0.5;
 
-/** Estimates are for the next seconds. Raft lets a new leader stay at least this long. */
+/** Estimates are for the next seconds. A new leader is not replaced for slowness sooner. */
 constexpr Nanos HORIZON = std::chrono::seconds(2);
 
 /** Reports on a server come and go for about this long after a pause or a fault. */

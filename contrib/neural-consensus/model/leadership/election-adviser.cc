@@ -103,7 +103,8 @@ class ElectionAdviser::Section : public HeartbeatSection
 ElectionAdviser::ElectionAdviser()
     : SuspicionSource("none"),
       m_transfer([this](uint32_t successor, raft::TransferCause cause) {
-          return FindRaft()->AdviseTransfer(successor, cause);
+          const auto server = FindRaft();
+          return server && server->AdviseTransfer(successor, cause);
       })
 {
 }

@@ -157,16 +157,11 @@ ServerRecord::IsAwake(Nanos now) const
     return m_heartbeat && Path().LatenessAt(now) * InSeconds(m_period) < InSeconds(NOTICED);
 }
 
-bool
-ServerRecord::WasSilent(Nanos now) const
-{
-    return m_silenceEnd && now - *m_silenceEnd < AFTERMATH;
-}
-
 detection::FailureClass
 ServerRecord::ReportBesidePauses(Nanos now) const
 {
-    return WasSilent(now) ? detection::FailureClass::HEALTHY : report;
+    const bool wasSilent = m_silenceEnd && now - *m_silenceEnd < AFTERMATH;
+    return wasSilent ? detection::FailureClass::HEALTHY : report;
 }
 
 double

@@ -59,9 +59,6 @@ class ServerRecord
     /** @return whether it was heard, and its next heartbeat is not late */
     bool IsAwake(Nanos now) const;
 
-    /** @return whether a silence has ended in the last seconds */
-    bool WasSilent(Nanos now) const;
-
     /** @return the report, or `healthy` after a silence, which a classifier may mistake for it */
     detection::FailureClass ReportBesidePauses(Nanos now) const;
 

@@ -59,27 +59,31 @@ LossOfMoving(Loss estimated, const TrackRecord& leader, const TrackRecord& peer,
     return estimated;
 }
 
-/** Why a leader should leave for one peer. */
-struct Reason
-{
-    const char* text{""};
-    Urgency urgency{Urgency::DOWNTIME};
-};
-
-Reason
+const char*
 Explain(const ClusterEstimate& estimate, const Loss& from, const Loss& to)
 {
     if (to.crashRisk < from.crashRisk)
     {
-        return {"a majority reports a failing resource here", Urgency::SLOWNESS};
+        return "a majority reports a failing resource here";
     }
     if (from.silences - to.silences >= from.slowness - to.slowness)
     {
-        return {"a pause or a failure is likelier here", Urgency::DOWNTIME};
+        return "a pause or a failure is likelier here";
     }
-    return {estimate.UnheardShare(estimate.Own()) > 0 ? "some clients do not reach this server"
-                                                      : "requests would be clearly quicker there",
-            Urgency::SLOWNESS};
+    return estimate.UnheardShare(estimate.Own()) > 0 ? "some clients do not reach this server"
+                                                     : "requests would be clearly quicker there";
+}
+
+/** @return the urgency of a move from the leader's estimated loss to that under a peer */
+Urgency
+UrgencyOf(const ClusterEstimate& estimate, const Loss& own, const Loss& there, bool hasLostMore)
+{
+    const bool pausesMore =
+        own.silences - there.silences >=
+        std::max(own.slowness - there.slowness, own.crashRisk - there.crashRisk);
+    return hasLostMore || pausesMore || estimate.UnheardShare(estimate.Own()) >= MOST_REQUESTS
+               ? Urgency::DOWNTIME
+               : Urgency::SLOWNESS;
 }
 
 } // namespace
@@ -94,7 +98,7 @@ AdviseTransfer(const ClusterEstimate& estimate, Nanos now)
     }
     const Loss own = estimate.OwnLoss(now);
     std::vector<std::pair<double, uint32_t>> better;
-    std::map<uint32_t, Reason> whyLeave;
+    std::map<uint32_t, const char*> whyLeave;
     const BottleneckWatch& bottleneck = estimate.GetBottleneck();
     const char* whyStay = bottleneck.IsSeen(now) ? "a bottleneck may make each leader slow"
                                                  : "no peer would be a clearly better leader";
@@ -121,11 +125,19 @@ AdviseTransfer(const ClusterEstimate& estimate, Nanos now)
         estimated.silences += estimate.SilenceLoss(peer, now);
         const Loss there = LossOfMoving(estimated, estimate.Own().asLeader, peer.asLeader, now);
         const bool seemsBetter = pays(own, estimated);
-        if (pays(here, there))
+        // Under load, each new leader soon has a worse record than one that led before the load.
+        const bool hasLostMore = here.silences > own.silences && !estimate.IsOnTrial(now);
+        const Urgency urgency =
+            expectsCrash ? Urgency::CRASH : UrgencyOf(estimate, own, estimated, hasLostMore);
+        if (pays(here, there) && !estimate.MayChange(now, urgency))
+        {
+            whyStay = TOO_SOON;
+        }
+        else if (pays(here, there))
         {
             better.emplace_back(there.Total() - here.Total(), id);
             whyLeave[id] = seemsBetter ? Explain(estimate, own, estimated)
-                                       : Reason{"clients have lost less under an earlier leader"};
+                                       : "clients have lost less under an earlier leader";
         }
         else if (seemsBetter)
         {
@@ -137,14 +149,9 @@ AdviseTransfer(const ClusterEstimate& estimate, Nanos now)
         return {{}, whyStay};
     }
     const std::vector<uint32_t> successors = InOrder(better);
-    const Reason& best = whyLeave.at(successors.front());
-    if (!expectsCrash && !estimate.MayChange(now, best.urgency))
-    {
-        return {{}, TOO_SOON};
-    }
     using enum raft::TransferCause;
     return {successors,
-            best.text,
+            whyLeave.at(successors.front()),
             own.slowness > own.silences + own.crashRisk ? SLOWNESS : EXPECTED_OUTAGE};
 }
 

@@ -306,7 +306,7 @@ RunFolder::Written() const
     for (const std::string& file : FilesBelow(Unfinished()))
     {
         const std::string folder = file.substr(0, file.find('/') + 1);
-        if (m_files.count(file) + m_files.count(folder) > 0)
+        if (m_files.contains(file) || m_files.contains(folder))
         {
             files.insert(file);
         }
@@ -412,7 +412,7 @@ RefuseFileOfRun(const std::string& file)
     const fs::path path = fs::absolute(file).lexically_normal();
     const std::string name = path.filename().string();
     if (name != "report.html" && name != "timeline.png" &&
-        FilesOfRunIn(path.parent_path()).count(name) > 0)
+        FilesOfRunIn(path.parent_path()).contains(name))
     {
         throw std::runtime_error("cannot write " + file +
                                  ": it belongs to the run in this folder; expected another name");

@@ -41,7 +41,7 @@ HasPlaceOf(const TrueFact& fact, const Incident& incident)
         return incident.server == truth.server;
     }
     const auto isShared = [&](Path path) {
-        return incident.paths.count(path) + incident.paths.count(path.Reversed()) > 0;
+        return incident.paths.contains(path) || incident.paths.contains(path.Reversed());
     };
     return Involves(incident, truth.server) || CentresOn(truth, incident.server) ||
            std::ranges::any_of(truth.paths, isShared);

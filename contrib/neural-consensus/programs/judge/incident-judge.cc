@@ -124,7 +124,7 @@ bool
 Judge::IsToldInFull(const TrueFact& fact)
 {
     return std::ranges::all_of(fact.parts, [&](const auto& part) {
-        return m_accounts[&fact].told.count(part.first) > 0 ||
+        return m_accounts[&fact].told.contains(part.first) ||
                !m_truth.IsEssential(fact, part.first);
     });
 }

@@ -155,7 +155,7 @@ FaultEpisodes::IncidentOf(const faults::FaultRecord& fault) const
         fault.kind == FaultKind::PAUSE ? Incident::Detail::PAUSED : Incident::Detail::NONE;
     const std::set<Path> named = NamedPaths(fault);
     const auto isWatched = [this](Path path) {
-        return m_watched.count(path) + m_watched.count(path.Reversed()) > 0;
+        return m_watched.contains(path) || m_watched.contains(path.Reversed());
     };
     const bool isAnyWatched = std::ranges::any_of(named, isWatched);
     for (const Path path : named)
@@ -344,7 +344,7 @@ AreOneCut(const Incident& a, const Incident& b)
         ends.insert({path.from, path.to});
     }
     const auto meets = [&ends](Path path) {
-        return ends.count(path.from) + ends.count(path.to) > 0;
+        return ends.contains(path.from) || ends.contains(path.to);
     };
     const Nanos margin = std::min<Nanos>(SAME_TIME, a.span.Length()) / 2;
     return a.failureClass == FailureClass::PARTITIONED && b.failureClass == a.failureClass &&

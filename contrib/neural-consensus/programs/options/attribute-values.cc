@@ -107,7 +107,7 @@ WhatIsWrong(const std::string& type, const std::string& value)
     {
         return "a number";
     }
-    if (type == "BooleanValue" && !truths.count(value))
+    if (type == "BooleanValue" && !truths.contains(value))
     {
         return "true or false";
     }

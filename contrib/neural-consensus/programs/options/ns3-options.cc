@@ -73,7 +73,7 @@ CheckPrint(const std::string& name, const std::string& value)
                                         "' is not the name of a class, as ns3::RaftApplication");
         }
     }
-    else if (name == "PrintGroup" ? value.empty() : !plain.count(name))
+    else if (name == "PrintGroup" ? value.empty() : !plain.contains(name))
     {
         throw std::invalid_argument("unknown option '--" + name + "': see --help");
     }

@@ -219,7 +219,7 @@ ParseAndStore(int argc,
             unknown->insert(unknown->begin(), left.begin(), left.end()); // in ns-3, the last wins
         }
     };
-    if (options.find_nothrow("config", false) && values.count("config"))
+    if (options.find_nothrow("config", false) && values.contains("config"))
     {
         const po::parsed_options file = ParseConfigFile(values["config"].as<std::string>(),
                                                         options,
@@ -228,7 +228,7 @@ ParseAndStore(int argc,
         CheckCodeIn(file, values);
         take(file);
     }
-    if (options.find_nothrow("preset", false) && values.count("preset"))
+    if (options.find_nothrow("preset", false) && values.contains("preset"))
     {
         po::parsed_options preset = ParseConfigFile(PresetFile(values["preset"].as<std::string>()),
                                                     options,

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: MIT
 // A suspicion alone never raises a term. It may start a pre-vote (dissertation 9.6), which only
 // servers grant that suspect the leader themselves.
 

@@ -13,7 +13,6 @@
 #include "raft-core.h"
 
 #include <algorithm>
-#include <tuple>
 #include <utility>
 
 namespace ns3::raft

@@ -222,7 +222,7 @@ SilentPaths::AddIsolations(const ClusterView& view, Cut& cut) const
     std::set<Path> paths;
     for (const auto& [path, since] : m_unexplained)
     {
-        if (isolated.count(path.from) + isolated.count(path.to) > 0)
+        if (isolated.contains(path.from) || isolated.contains(path.to))
         {
             paths.insert(path);
             cut.paths.try_emplace(path, GapStart(view, path));

@@ -197,15 +197,14 @@ void
 WriteEvaluationJson(const Evaluation& evaluation, std::ostream& out)
 {
     const EvaluationOptions& options = evaluation.options;
-    const auto seconds = [](std::chrono::nanoseconds span) { return InSeconds(span); };
     Json document = {
         {"classes", FailureClassNames()},
         {"runs", evaluation.runs},
         {"bootstrap",
          {{"unit", "run"}, {"replicates", options.replicates}, {"seed", options.seed}}},
         {"thin_below_episodes", options.thinBelow},
-        {"healthy_episode_s", seconds(options.episodes.healthyLength)},
-        {"merge_gap_s", seconds(options.episodes.mergeGap)},
+        {"healthy_episode_s", InSeconds(options.episodes.healthyLength)},
+        {"merge_gap_s", InSeconds(options.episodes.mergeGap)},
         {"identifiable", PartJson(evaluation.identifiable, options.thinBelow)},
         {"all", PartJson(evaluation.all, options.thinBelow)}};
     document["reliability"] = {{"all", ReliabilityJson(evaluation.ofAll)},

@@ -13,9 +13,9 @@
  * @file
  * The detector `neural` for MakeFailureDetector(), so that it runs wherever classical ones do. Its
  * keys: `model`, a model file; `forecast`, a model file or a module of TorchScript whose forecast
- * takes the place of the model's; `mistakes`, promised an hour for each peer; `timeout`, the
- * longest silence that is ever tolerated; `cost` of a mistake in periods, in
- * place of a promise.
+ * takes the place of the model's; `false-positives`, the target for each peer in an hour;
+ * `timeout`, the longest silence that is ever tolerated; `cost` of a false positive in periods, in
+ * place of a target.
  */
 namespace ns3::neural
 {

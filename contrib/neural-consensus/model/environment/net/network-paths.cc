@@ -212,7 +212,7 @@ NetworkPaths::HasPath(HostNetwork& from, uint32_t to)
     {
         if (from.UsesIpv6() ? !at->table6 : !at->table4)
         {
-            return Search(*at).count(target->second->router) > 0;
+            return Search(*at).contains(target->second->router);
         }
         const Hop hop = LookUp(*at, destination, arrival);
         const auto out = std::ranges::find_if(at->ports, [&](const Port* port) {

@@ -119,7 +119,8 @@ ReadFaults(const RawScenarioOptions& raw, ScenarioOptions& options)
     {
         throw std::invalid_argument("option --random-faults: expected --nodes of at least 3");
     }
-    const bool isTyped = options.typed.count("random-faults") + options.typed.count("voters") > 0;
+    const bool isTyped =
+        options.typed.contains("random-faults") || options.typed.contains("voters");
     if (options.randomFaults && options.voters.value_or(3) < 3 && options.faultLanes == 0 &&
         isTyped)
     {
