@@ -5,9 +5,7 @@ import numpy as np
 NS = 1_000_000_000
 TICK_NS = 100_000_000
 WINDOW = 20
-PROFILES = ("core", "witness", "vitals")
 CORE = 16  # features of the profile core, the first ones
-FIRST_VITAL = "write_time"  # the first of those that the profile vitals adds
 LOOKS_BACK = (0, 5, WINDOW - 1)  # ticks: features beyond the core have a memory of their own
 
 
@@ -23,13 +21,3 @@ def described(features, last):
     now, half a second ago and at the beginning."""
     others = [features[last - back][:, CORE:] for back in LOOKS_BACK]
     return np.hstack([summaries(features[:, :CORE], last), *others]).astype(np.float32)
-
-
-def columns_of(names):
-    """The feature that each column of described() is from."""
-    return np.array([name for _ in range(6) for name in names[:CORE]] + [name for _ in LOOKS_BACK for name in names[CORE:]])
-
-
-def seen_by(profile, names):
-    """The features of a profile: each has those of the one before first."""
-    return names[: {"core": CORE, "witness": list(names).index(FIRST_VITAL), "vitals": len(names)}[profile]]

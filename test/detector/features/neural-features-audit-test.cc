@@ -1,7 +1,6 @@
 /**
  * @file
- * What features must not depend on. The workflow's target `audit` lists these tests beside the
- * audits of the corpus.
+ * What features must not depend on.
  */
 
 #include "ns3/neural-features.h"
