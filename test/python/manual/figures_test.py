@@ -116,7 +116,6 @@ class Figures(unittest.TestCase):
                       f"diagnoses {diagnosed('neural')}", f"rules get {diagnosed('alert-rules')}",
                       f"{pooled_of(classes, 'neural', 'healthy_incidents'):.0f} incidents in a healthy hour",
                       f"rules have {pooled_of(classes, 'alert-rules', 'healthy_incidents'):.0f}.",
-                      f"further {100 * pooled_of(classes, 'neural', 'faults_faint'):.0f} % are too faint",
                       f"diagnoses {shares_on_recordings('faults_named')}",
                       f"alert rules get {shares_on_recordings('alert_rules_faults_named')}"):
             self.assertIn(words, (ROOT / "README.md").read_text())

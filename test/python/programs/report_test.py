@@ -69,15 +69,14 @@ class Report(Browsing):
     def test_the_picture_in_the_manual_has_the_figures_of_its_command(self):
         """Browsers draw differently, so the picture carries the text that it shows."""
         from PIL import Image, PngImagePlugin
-        if not (PROGRAMS.parent / "lib/libneural-consensus-torch.so").exists():
-            self.skipTest("needs LibTorch")
         blocks = (ROOT / "README.md").read_text().replace("\\\n", " ").split("\n\n")
         _, *options, _ = shlex.split(next(block for block in blocks if "--out=results/faults" in block))
         folder = simulate(self.place / "faults", *(each for each in options if each != "--report"))
         self.resize(1400)
         self.open(folder / "report.html")
         first = rows(folder / "suspicions.csv")[0]
-        self.click_suspicion("lstm", float(first["time_s"]) + 3, int(first["target"]), int(first["observer"]))
+        self.click_suspicion("neural", float(first["time_s"]) + 3, int(first["target"]),
+                             int(first["observer"]))
         shown = " ".join(map(self.text, ("header", "#story", "#details")))
         picture = ROOT / "doc/images/report.png"
         if os.environ.get("NC_UPDATE_PICTURES"):
