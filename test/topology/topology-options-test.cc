@@ -60,7 +60,7 @@ BadOptionsTable()
         "topology lan: background load given, but the family has no traffic of others",
         [](O& o) { o.backgroundLoad = 0.1; });
     add("Load",
-        "topology leaf-spine: background load is 1.500000, expected a share from 0 to 1",
+        "topology leaf-spine: background load is 1.5, expected a share from 0 to 1",
         [](O& o) {
             o.name = "leaf-spine";
             o.backgroundLoad = 1.5;

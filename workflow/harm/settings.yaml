@@ -2,7 +2,7 @@
 
 harm:
   clusters: 300
-  first_seed: 77000000
+  first_seed: 83000000
   run_s: 300
   acting: --act-on=neural --ns3::ElectionAdviser::OperatorHold=0s # a transfer places the first leader
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""How the hosts of a recording fall silent (doc/design/silences.md has the definitions)."""
+"""How the hosts of a recording fall silent."""
 
 from dataclasses import dataclass
 

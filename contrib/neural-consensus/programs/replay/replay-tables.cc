@@ -154,7 +154,7 @@ PrintEqualRates(const HeartbeatSurvey& survey, const std::vector<AtRate>& found,
     if (!thin.empty())
     {
         out << "Up to " << Short(*thin.rbegin()) << " an hour, fewer than " << FEW_MISTAKES
-            << " mistakes decide on a setting: a longer recording is surer\n";
+            << " false positives decide on a setting: use a longer recording\n";
     }
     std::set<std::string> said;
     for (const AtRate& each : found)

@@ -285,7 +285,8 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           "'ns3::CoDelQueueDisc[Target=10ms]'; | separates attributes"},
          {"jitter",
           {impairment.jitter, ReadTimeValue, "TIME"},
-          "standard deviation of a log-normal extra delay per packet (default: the topology's)"},
+          "mean and standard deviation of a log-normal extra delay per packet (default: the "
+          "topology's)"},
          {"loss",
           {impairment.loss, ReadShareValue, "SHARE"},
           "packets lost independently, 0 to 1 (default: the topology's)"},
@@ -386,7 +387,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
           "share of the random partitions that divide the cluster in two, 0 to 1"},
          {"fault-weights",
           Text(raw.faultWeights, "KIND:WEIGHT,..."),
-          "relative frequency of each kind among random faults (default: doc/reference/faults.md)"},
+          "relative frequency of each kind among random faults (default: doc/design/faults.md)"},
          {"time-compression",
           {options.timeCompression,
            NumberFrom(1e-3, 1e6, "a factor of 0.001 to 1000000"),
