@@ -100,6 +100,21 @@ TEST(TransferRule, FollowsTheTimeThatRequestsWouldTake)
               }));
 }
 
+TEST(TransferRule, AGainThatChanceMayExplainMovesNoLeader)
+{
+    const auto leavesWith = [](Nanos wait) {
+        ThreeServers cluster(Uneven(1, 0s), Peer(Uneven(2, 0s)), Peer(Uneven(3, 0s)));
+        cluster.wait = wait;
+        while (cluster.Step() < 5s)
+        {
+        }
+        return !AdviseTransfer(cluster.estimate, cluster.Step()).successors.empty();
+    };
+    EXPECT_FALSE(leavesWith(4ms))
+        << "a peer would take 3 ms less, which is more than a transfer costs";
+    EXPECT_TRUE(leavesWith(30ms));
+}
+
 TEST(TransferRule, RanksSuccessorsByTheClusterWithoutTheLeaderAndByFailures)
 {
     EXPECT_EQ(DecisionsAfter({
