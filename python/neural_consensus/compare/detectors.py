@@ -18,7 +18,7 @@ from neural_consensus.programs import program
 BUILT_IN = WITH_FEATURES
 # In a simulation, these also use messages that a recording of heartbeats lacks.
 UNLIKE_THEIR_REPLAY = (*WITH_FEATURES, "adr")
-MISTAKES = (0.3, 1, 3, 10, 30, 100)  # the curve of a neural detector
+TARGETS = (0.3, 1, 3, 10, 30, 100)  # the curve of a neural detector
 MOST_SETTINGS = 1000  # of a list, before gossip multiplies them
 MOST_VOTES = 256  # that the key gossip takes
 LABEL = re.compile(r"([\w.+-]+)=(?=.)")  # before a detector
@@ -96,7 +96,8 @@ def curve_of(text: str, target: float) -> str:
     if label_of(text) not in ("neural", "lstm") or lists_in(text) or "cost" in keys_of(text):
         return ""
     own = keys_of(text).get("false-positives", f"{target:g}")
-    return with_keys(text, {"false-positives": "/".join(f"{each:g}" for each in MISTAKES if f"{each:g}" != own)})
+    others = "/".join(f"{each:g}" for each in TARGETS if f"{each:g}" != own)
+    return with_keys(text, {"false-positives": others})
 
 
 def has_classifier(text: str) -> bool:

@@ -41,7 +41,8 @@ def target_of(case: Case) -> float:
 def aiming_at(target: float, text: str) -> str:
     """A replay takes the target of neural only as a key."""
     is_open = label_of(text) == "neural" and not {"false-positives", "cost"} & set(keys_of(text))
-    return with_keys(text, {"false-positives": f"{target:g}"}) if is_open and target != DEFAULT_TARGET else text
+    own_target = {"false-positives": f"{target:g}"}
+    return with_keys(text, own_target) if is_open and target != DEFAULT_TARGET else text
 
 
 def list_of(text: str, given: argparse.Namespace) -> SettingList:
