@@ -49,7 +49,7 @@ constexpr Nanos FAILOVER = std::chrono::milliseconds(1500);
 /** The loss if all requests are late or unanswered: 3 % of them outweigh 90 ms of each request. */
 constexpr double LOSS_OF_LATE_REQUESTS = 30;
 
-/** A leader fails its clients from this share of late requests on. */
+/** A leader fails its clients from this share of late or unheard requests on. */
 constexpr double MOST_REQUESTS = 0.5;
 
 /** Estimates are for the next seconds. A new leader is not replaced for slowness sooner. */
