@@ -109,7 +109,7 @@ class EqualRates(Replaying):
         self.assertEqual(list(written.parameters), list(table["quickest setting"]))
         self.assertEqual(list(written.t_d_p99_s.round(4)), list(table.p99))
         self.assertLessEqual(written.mistakes_per_hour.max(), 10)
-        self.assertIn("fewer than 20 mistakes decide", printed)
+        self.assertIn("fewer than 20 false positives decide", printed)
         self.assertIn("decided by the shipped forecast", printed)
 
     def test_a_given_cost_is_not_tuned(self):
