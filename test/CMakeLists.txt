@@ -221,7 +221,7 @@ if(TARGET first-cluster)
                    a-fault-of-your-own an-election-policy-of-your-own)
 endif()
 # The examples on networks of one's own run, and say what they are about.
-foreach(case IN ITEMS "a-wired-network:20[.0-9]+ +host-crash.*server . crashed.*right for 1 of 1.*report.html"
+foreach(case IN ITEMS "a-wired-network:20[.0-9]+ +host-crash.*server . crashed.*: right for the only.*report.html"
                       "servers-on-lte:8[.0-9]+ +partition.*18[.0-9]+ +process-crash.*report.html")
   string(REGEX MATCH "([^:]*):(.*)" case "${case}")
   if(TARGET ${CMAKE_MATCH_1} AND NOT COMMAND build_lib)

@@ -67,7 +67,7 @@ $(grep -v '^#include' <<<"$lines")
 }
 END
   rm -f build/lib/libneural-consensus-torch.so # of an earlier call
-  says 0 'right for 1 of 1 faults' ./ns3 run readme-lines
+  says 0 ': right for the only fault' ./ns3 run readme-lines
   [ -s results/mine/report.html ]
   # LibTorch's library has no copy of a type of the module.
   [ "$(nm -C --defined-only build/lib/libneural-consensus-torch.so | grep -c ::GetTypeId)" = 0 ]
@@ -83,7 +83,7 @@ installed() {
   # shellcheck disable=SC2046 # a list of words
   c++ -std=c++23 scratch/readme-lines.cc -o "$prefix/readme-lines" \
     $(PKG_CONFIG_PATH=$prefix/lib/pkgconfig pkg-config --cflags --libs ns3-neural-consensus)
-  says 0 'right for 1 of 1 faults' env -C "$prefix" LD_LIBRARY_PATH="$prefix/lib" ./readme-lines
+  says 0 ': right for the only fault' env -C "$prefix" LD_LIBRARY_PATH="$prefix/lib" ./readme-lines
   [ -s "$prefix/results/mine/report.html" ]
   says 0 'Diagnosis by lstm' env -C "$prefix" "$prefix"/bin/ns*-consensus-scenario* --detector=lstm --duration=3s
 }

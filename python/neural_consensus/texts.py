@@ -14,6 +14,10 @@ def seconds(text):
     return float(found[1]) * SECONDS[found[2] or "s"]
 
 
+def minutes_text(minutes: float, adjective: str = "") -> str:
+    return f"{minutes:g} {adjective}minute{'s' * (minutes != 1)}"
+
+
 def servers_in(target):
     """Who is hit by a fault: a server, or all that a cut is named by, as 1-2 or 1>2/1>3."""
     return {int(server) for server in re.findall(r"\d+", target)}

@@ -18,8 +18,8 @@ ROWS = {
     "silences an hour over 0.3, 0.5, 1 and 2 s": (
         [f"silences over {length} s an hour" for length in (0.3, 0.5, 1, 2)], ""),
     "longest silence": (["longest silence, s"], "s"),
-    "shortest timeout with at most 1, 3 and 10 wrong suspicions an hour": (
-        [f"timeout for {rate} mistakes an hour, s" for rate in (1, 3, 10)], "s"),
+    "shortest timeout with at most 1, 3 and 10 false positives an hour": (
+        [f"timeout for {rate} false positives an hour, s" for rate in (1, 3, 10)], "s"),
     "silences over 1 s that are followed by another within 10 s": (
         ["silences over 1 s followed by another within 10 s, %"], "%"),
     "silences over 1 s with a loss or a doubled delay in the second before": (

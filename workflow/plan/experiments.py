@@ -9,12 +9,14 @@ from neural_consensus.compare.baselines import FAMILIES
 from neural_consensus.compare.comparison import Case, Comparison
 from neural_consensus.compare.engine import RAFT, Lineups, Result
 from neural_consensus.compare.figures import Figures
-from neural_consensus.compare.runs import NO_ANOMALY_SCORES
+from neural_consensus.compare.runs import CLIENT, NO_ANOMALY_SCORES
 from neural_consensus.compare.scoring.outages import CRASH, of_kind
 from workflow.false_positives.measure import measure
 from workflow.shared import presets
 
 ONLY_SILENCES = "replace=crashed+partitioned,avoid="
+# Such clients get fewer answers from a cluster that is down or slow.
+CLOSED_LOOP = f"--{CLIENT}::ClosedLoop=true --{CLIENT}::Outstanding=4 --{CLIENT}::ThinkTime=50ms"
 
 
 def latencies_of(result: Result) -> pd.DataFrame:
@@ -60,7 +62,8 @@ class Experiments:
 
     def end_to_end(self, baselines: Lineups) -> Figures:
         own = self.plan["end_to_end"]
-        comparison = Comparison(self.networks, self.detectors, presets.seeds_of(self.plan, own["runs"]),
+        cases = tuple(self.case_of(case.name, case.name, CLOSED_LOOP) for case in self.networks)
+        comparison = Comparison(cases, self.detectors, presets.seeds_of(self.plan, own["runs"]),
                                 questions=("waits",), warm_up_s=own["warmup_s"])
         neural = {name: [f"--act-on={text},{ONLY_SILENCES}", NO_ANOMALY_SCORES]
                   for name, text in self.detectors.items()}

@@ -120,7 +120,9 @@ measurements:
     parts: &core [core.forecast, core.classifier]
     reference: classes
     page: results/plan.md
-    tables: {plan/tables.md: [plan-speed, plan-false, plan-wrong-classes, plan-classes, plan-transfer, plan-end]}
+    tables:
+      plan/tables.md: [plan-speed, plan-false, plan-wrong-classes, plan-classes, plan-transfer, plan-end,
+                       plan-throughput]
     files: {plan/transfer_performance.png: images/plan-transfer.png}
   safety:
     command: scripts/workflow.sh safety
@@ -167,11 +169,9 @@ measurements:
     page: real-systems/real-servers.md
     tables: {real_acting/tables.md: [real-acting]}
 
-# The training writes these, so only a new model changes them.
+# The training draws this, so only a new model changes it.
 of_the_training:
-  acceptance.csv: &classifiers {vitals.classifier: 010e62cfcbe6406a, lstm-vitals.classifier: 1c2cfe9e9b37b638}
-  held-out.csv: *classifiers
-  lstm.png: {lstm-vitals.classifier: 1c2cfe9e9b37b638}
+  lstm.png: {lstm-vitals.classifier: 3837a4efd91db431}
 
 # Tests draw these with the shipped models, or from the tables above: see test/python/manual/pictures_test.py.
 drawn_by_tests: [own-frontier.png, report.png, summary.png, timeline.png]

@@ -12,6 +12,7 @@ from neural_consensus.adapt.report import groups_of
 from neural_consensus.compare.figures import Kind, estimate_of
 from neural_consensus.compare.scoring.diagnoses import ALL_INCIDENTS, DELAY, FALSE_WHEN_HEALTHY, NOISE
 from neural_consensus.intervals import wilson
+from neural_consensus.texts import minutes_text
 
 INCIDENTS = {"false": FALSE_WHEN_HEALTHY, "false, or of natural\nslowness": NOISE,
              "all, also of\nreal outages": ALL_INCIDENTS}
@@ -70,8 +71,8 @@ def draw(figure: Any, trial: Trial, names: Mapping[str, str], colours: Mapping[s
     incidents = {title: {model: bar_of(scores, model, name, Kind.RATE) for model in models}
                  for title, name in INCIDENTS.items()}
     hours = scores.whole[(scores.figure == NOISE) & (scores.detector == models[0])].sum()
-    draw_rows(panels["incidents"], incidents, f"Incidents an hour, in {60 * hours:.0f} healthy minutes",
-              names, colours)
+    title = f"Incidents an hour, in {minutes_text(round(60 * hours), 'healthy ')}"
+    draw_rows(panels["incidents"], incidents, title, names, colours)
     panels["incidents"].legend(loc="upper right")
     delay = {"any cause": {model: bar_of(scores, model, DELAY, Kind.TIME) for model in models}}
     draw_rows(panels["delay"], delay, "Seconds until slowness is diagnosed", names, colours)

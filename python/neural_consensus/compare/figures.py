@@ -41,7 +41,8 @@ FIGURES = {
     "warnings": {"warned": Kind.HITS, "precision": Kind.HITS, "lead_s": Kind.TIME,
                  "false_warnings": Kind.RATE},
     "waits": {"crash_wait_s": Kind.TIME, "memory_wait_s": Kind.TIME, "left_in_time": Kind.HITS,
-              "lost_s": Kind.TIME, "crash_lost_s": Kind.TIME, "recovery_lost_s": Kind.TIME},
+              "lost_s": Kind.TIME, "crash_lost_s": Kind.TIME, "recovery_lost_s": Kind.TIME,
+              "answers_per_s": Kind.TIME},
 }
 # These are merged over the observers.
 OF_WHOLE_CLUSTER = ("false_warnings", "healthy_incidents", "healthy_baseless", "healthy_congested",

@@ -145,8 +145,9 @@ class Sample:
             options.append("--request-at-faults")
         if self.case.value_of("request-rate") is None and self.case.value_of(f"{CLIENT}::Rate") is None:
             options.append("--request-rate=100")
+        is_closed_loop = self.case.value_of(f"{CLIENT}::ClosedLoop") in ("true", "t", "1")  # as ns-3 reads it
         return self._run(options, INCIDENTS_S, "waits", detector=detector, down_s=DOWN_S,
-                         end_s=self.warm_up_s + INCIDENTS_S)
+                         end_s=self.warm_up_s + INCIDENTS_S, closed_loop_s=INCIDENTS_S * is_closed_loop)
 
     def foresight(self, detector: str, acting: Sequence[str]) -> Run:
         """One leader after the other runs out of a resource. Ten turns in a row have each resource with each

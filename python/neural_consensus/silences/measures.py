@@ -83,7 +83,7 @@ def table_of(silences: Silences) -> dict[str, float]:
     """Each measure by its name."""
     rows = {f"silences over {length} s an hour": silences.an_hour(length) for length in LENGTHS}
     rows["longest silence, s"] = float(silences.lengths.max())
-    rows |= {f"timeout for {rate} mistakes an hour, s": silences.timeout(rate) for rate in RATES}
+    rows |= {f"timeout for {rate} false positives an hour, s": silences.timeout(rate) for rate in RATES}
     rows["silences over 1 s followed by another within 10 s, %"] = 100 * share(silences.followed)
     rows["silences over 1 s after a loss or a doubled delay, %"] = 100 * share(silences.announced)
     rows["the same at other times, %"] = 100 * silences.usually

@@ -10,7 +10,7 @@ from neural_consensus.adapt.decisions import UNUSABLE_NOISE
 from neural_consensus.compare.report.words import lines_of, number
 from neural_consensus.compare.scoring.diagnoses import ALL_INCIDENTS, CONGESTED, DIAGNOSED, FALSE_WHEN_HEALTHY
 from neural_consensus.compare.scoring.suspicions import FALSE_POSITIVES
-from neural_consensus.texts import aligned, markdown, without_markup
+from neural_consensus.texts import aligned, markdown, minutes_text, without_markup
 from neural_consensus.transfer.experiment import PRETRAINED, SCRATCH, UNLABELLED, label_of
 from neural_consensus.transfer.figures import OF_RULES, OF_TIMEOUT, SCRATCH_GAIN, TUNING_GAIN, Result, Value
 
@@ -63,10 +63,6 @@ def in_words(result: Result, source: str) -> str:
     return name if isinstance(result.experiment.sources[source], Path) else f"the {kind} of {name}"
 
 
-def counted(minutes: float, adjective: str = "") -> str:
-    return f"{minutes:g} {adjective}minute{'s' * (minutes != 1)}"
-
-
 def signed(gain: Value, unit: str = "") -> str:
     value, low, high = (f"{round(100 * each):+d}".replace("+0", "0") if math.isfinite(each) else ""
                         for each in gain)
@@ -95,8 +91,8 @@ def on_tuning(result: Result, source: str, target: str) -> str:
     minutes = result.experiment.minutes[-1]
     gain = gain_in_words(result, source, target, minutes, TUNING_GAIN)
     if not result.is_of_classifier:
-        return f"Fine-tuning on {counted(minutes)} saves {gain}."
-    data = counted(minutes, "healthy " if source == UNLABELLED else "labelled ")
+        return f"Fine-tuning on {minutes_text(minutes)} saves {gain}."
+    data = minutes_text(minutes, "healthy " if source == UNLABELLED else "labelled ")
     return (f"Fine-tuning on {data}{' without labels' * (source == UNLABELLED)} adds {gain}, and leaves "
             f"{on_incidents(result, source, target, minutes)}.")
 
@@ -108,9 +104,9 @@ def on_scratch(result: Result, source: str, target: str) -> str:
     goal = f"to match {in_words(result, source)}"
     if enough:
         least = f"more than {too_few:g} and " if too_few else ""
-        verdict = f"{scratch} needs {least}at most {counted(enough)} {goal}"
+        verdict = f"{scratch} needs {least}at most {minutes_text(enough)} {goal}"
     elif too_few:
-        verdict = f"{scratch} needs more than {counted(too_few)} {goal}"
+        verdict = f"{scratch} needs more than {minutes_text(too_few)} {goal}"
     else:
         verdict = f"The test is too small to say what {scratch.lower()} needs {goal}"
     alarms = "incidents" if result.is_of_classifier else "false positives"
@@ -178,7 +174,7 @@ def on_size(result: Result) -> Iterator[str]:
     if result.is_of_classifier:
         sums = scores[scores.detector == label_of(PRETRAINED, 0)].groupby("figure").whole.sum() / targets
         yield (f"A target tests each model on {'about ' * (targets > 1)}{sums[DIAGNOSED]:.0f} random faults "
-               f"and {60 * sums[ALL_INCIDENTS]:.0f} healthy minutes.")
+               f"and {minutes_text(round(60 * sums[ALL_INCIDENTS]), 'healthy ')}.")
     yield on_seeds(result)
 
 

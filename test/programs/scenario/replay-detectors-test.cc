@@ -314,7 +314,7 @@ TEST_F(ReplayDetectors, PrintsATableOverAllPairs)
     std::string line;
     std::getline(lines, line);
     EXPECT_EQ(line,
-              "4000 heartbeats of 2 pairs; times in s, mistakes (false positives) per pair-hour "
+              "4000 heartbeats of 2 pairs; times in s, false positives per pair-hour "
               "(< is 3/H where none was seen)");
     std::getline(lines, line);
     std::vector<std::vector<std::string>> words;

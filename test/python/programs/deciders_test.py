@@ -33,13 +33,13 @@ class Deciders(unittest.TestCase):
 
     def test_each_detector_says_what_decides(self):
         for keys, decider in {
-            "mistakes=3": "the shipped forecast",
+            "mistakes=3": "the pretrained forecast",
             "threshold=0.5": "the classifier of models/vitals.ncm (streaming)",
-            f"model={self.lstm}": "the shipped forecast",
+            f"model={self.lstm}": "the pretrained forecast",
             f"model={self.lstm},threshold=0.5": f"the classifier of {self.lstm} (lstm-autoencoder)",
             f"model={self.forecast}": f"the forecast of {self.forecast}",
             f"model={self.lstm},forecast={self.forecast}": f"the forecast of {self.forecast}",
-            "model=models/witness.ncm": "the shipped forecast",
+            "model=models/witness.ncm": "the pretrained forecast",
         }.items():
             self.assertEqual(deciders.decider_of(f"neural:{keys}"), decider)
 
@@ -56,7 +56,7 @@ class Deciders(unittest.TestCase):
     def test_the_programs_say_it_too(self):
         self.assertIn(f"--detector=lstm:model={self.lstm}", self.trained.stdout)
         simulated = run("consensus-scenario", "--duration=1s", "--detector=neural", f"--model={self.lstm}")
-        self.assertIn("% by the shipped forecast", simulated.stdout)
+        self.assertIn("% by the pretrained forecast", simulated.stdout)
         replayed = run("replay-detectors", "--quiet", f"--recording={self.place}/runs/1/heartbeats.csv",
                        f"--detector=neural:model={self.lstm},mistakes=3/30,neural")
         self.assertEqual((replayed.returncode, replayed.stderr.count("which is a pretrained one")), (0, 1))
@@ -88,7 +88,7 @@ class Deciders(unittest.TestCase):
     def test_one_sentence_names_all(self):
         note = deciders.note_of({"a": "neural", "b": "neural:model=models/witness.ncm", "c": "fixed-timeout",
                                  "d": f"neural:model={self.forecast}"})
-        self.assertEqual(note, "The suspicions of a and b are decided by the shipped forecast, and those "
+        self.assertEqual(note, "The suspicions of a and b are decided by the pretrained forecast, and those "
                                f"of d by the forecast of {self.forecast}.")
 
 

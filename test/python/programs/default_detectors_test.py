@@ -97,8 +97,8 @@ class Lstm(Runs):
 
     def test_it_follows_the_profile_and_records_what_it_sees(self):
         alone = "the classifier of models/lstm.ncm (lstm-autoencoder)"
-        for options, decider in {"--detector=lstm": "the shipped forecast",
-                                 "--detector=lstm:mistakes=30": "the shipped forecast",
+        for options, decider in {"--detector=lstm": "the pretrained forecast",
+                                 "--detector=lstm:mistakes=30": "the pretrained forecast",
                                  "--detector=lstm --profile=core": alone,
                                  "--detector=lstm:threshold=0.5": alone,
                                  "--detector=lstm:model=models/lstm.ncm": alone}.items():

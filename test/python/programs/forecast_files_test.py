@@ -60,7 +60,7 @@ class Deadlines(Replaying):
         rows = pd.read_csv(self.trace).assign(wait_short_s=0.3, wait_long_s=0.7)  # with rows of lost ones
         table = table_in(self.replay(self.write(rows.to_csv()), "--detector=fixed-timeout:timeout=0.3/0.7"))
         self.assertEqual(list(table.parameters[2:]), ["column=wait_short_s", "column=wait_long_s"])
-        self.assertEqual(list(table.mistakes), [66, 6, 66, 6])
+        self.assertEqual(list(table["false positives"]), [66, 6, 66, 6])
         self.assertEqual(table.iloc[:2, 2:].values.tolist(), table.iloc[2:, 2:].values.tolist())
 
     def test_each_heartbeat_gets_its_own_wait_also_after_a_restart(self):
@@ -76,7 +76,7 @@ class Deadlines(Replaying):
         waits = self.write(pd.read_csv(self.trace).assign(wait_short_s=0.3).to_csv())
         found = table_in(self.replay(waits, "--equal-rates=10"))
         again = table_in(self.replay(waits, f"--detector=deadlines:{found['quickest setting'][0]}"))
-        self.assertEqual(list(again.mistakes), list(found.mistakes))
+        self.assertEqual(list(again["false positives"]), list(found["false positives"]))
 
     def test_what_does_not_fit_the_recording_is_refused(self):
         self.trace.write_text(BY_HAND)
@@ -97,7 +97,7 @@ class EqualRates(Replaying):
     def test_a_timeout_is_tuned_to_just_above_the_silences_that_it_may_not_suspect(self):
         write_hour(self.trace)
         table = table_in(self.replay("--detector=fixed-timeout", "--equal-rates=1/10/100"))
-        self.assertEqual(list(table.mistakes), [0, 6, 66])
+        self.assertEqual(list(table["false positives"]), [0, 6, 66])
         for setting, silence in zip(table["quickest setting"], (1.0, 0.5, 0.1)):
             self.assertTrue(silence < float(setting.removeprefix("timeout=")) < 1.015 * silence, setting)
 
@@ -110,7 +110,7 @@ class EqualRates(Replaying):
         self.assertEqual(list(written.t_d_p99_s.round(4)), list(table.p99))
         self.assertLessEqual(written.mistakes_per_hour.max(), 10)
         self.assertIn("fewer than 20 false positives decide", printed)
-        self.assertIn("decided by the shipped forecast", printed)
+        self.assertIn("decided by the pretrained forecast", printed)
 
     def test_a_given_cost_is_not_tuned(self):
         write_hour(self.trace)

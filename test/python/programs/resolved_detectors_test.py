@@ -155,11 +155,11 @@ REFUSALS = {
 def sentence_of(record):
     kind = {"mine.py": "Python", "mine.pt": "TorchScript", LSTM: "lstm-autoencoder",
             LSTM_VITALS: "lstm-autoencoder"}.get(record.model, "streaming")
-    return {"shipped": "the shipped forecast",
+    return {"shipped": "the pretrained forecast",
             "own": f"the forecast of {record.forecast}",
             "control": f"a {record.forecast} in place of the forecast",
             "classifier": f"the classifier of {record.model} ({kind})",
-            "timeout": "a timeout, and no network"}[record.forecast_origin or record.decider]
+            "timeout": "a timeout alone"}[record.forecast_origin or record.decider]
 
 
 class ResolvedDetectors(unittest.TestCase):
@@ -252,7 +252,7 @@ class ResolvedDetectors(unittest.TestCase):
     def test_a_users_file_with_a_shipped_name_is_not_the_shipped_forecast(self):
         (self.place / "user/models").mkdir(parents=True)
         shutil.copy(self.place / "own.ncm", self.place / "user" / CORE)
-        for options, sentence in {"--detector=neural": "the shipped forecast",
+        for options, sentence in {"--detector=neural": "the pretrained forecast",
                                   f"--detector=neural:model={CORE}": f"the forecast of {CORE}"}.items():
             self.assertEqual(self.detector_of(options, "user")["decided_by"], sentence)
 

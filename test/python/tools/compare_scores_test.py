@@ -192,7 +192,7 @@ class Outages(unittest.TestCase):
 class Waits(unittest.TestCase):
     """A request every 10 ms takes 1 ms. Leaders crash at 10 s and at 40 s, and the second resigns at 33 s."""
 
-    def waits(self, *outages, lost=()):
+    def waits(self, *outages, lost=(), **arguments):
         lines = []
         for call in (tick / 100 for tick in range(6000)):
             end = next((end for start, end in outages if start <= call < end), call + 0.001) + (call in lost)
@@ -200,11 +200,14 @@ class Waits(unittest.TestCase):
         summary = {"faults": [{"start_s": 10, "end_s": 20}, {"start_s": 30, "end_s": 40}]}
         with run_with(summary, roles=("time_s,role", [(33, "leader")])) as run:
             (run / "history.ndjson").write_text("\n".join(lines))
-            found = waits.scores_of(run, "a", down_s=10, end_s=60)
+            found = waits.scores_of(run, "a", down_s=10, end_s=60, **arguments)
             return [(round(score.part, 3), score.is_capped) for score in found]
 
     def test_each_incident_has_the_wait_of_the_first_request_of_its_outage(self):
         self.assertEqual(self.waits((0, 7), (9.5, 11.5), (20, 23), (40, 40.3)), [(2, False), (0.3, False)])
+
+    def test_clients_in_a_closed_loop_also_get_the_number_of_their_answers(self):
+        self.assertEqual(self.waits((40, 99), closed_loop_s=60)[0], (4000, False))
 
     def test_a_lost_packet_is_no_outage(self):
         self.assertEqual(self.waits((10, 10.2), lost=(9, 10, 41)), [(0.2, False), (0.011, False)])

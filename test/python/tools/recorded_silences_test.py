@@ -47,7 +47,7 @@ class Measures(unittest.TestCase):
         self.assertAlmostEqual(table["silences over 2 s an hour"], 1, delta=0.01)
         self.assertAlmostEqual(table["silences over 1 s followed by another within 10 s, %"], 100 / 3)
         self.assertAlmostEqual(table["heartbeats due in silences over 0.5 s that arrived, %"], 100)
-        timeouts = [table[f"timeout for {rate} mistakes an hour, s"] for rate in (3, 1)]
+        timeouts = [table[f"timeout for {rate} false positives an hour, s"] for rate in (3, 1)]
         self.assertLess(*timeouts)
 
     def test_a_loss_or_slow_heartbeats_ahead_are_a_warning(self):

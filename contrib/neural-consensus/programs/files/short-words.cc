@@ -92,6 +92,16 @@ OutOf(std::size_t part, std::size_t all)
 }
 
 std::string
+RightFor(std::size_t correct, std::size_t faults)
+{
+    if (faults == 1)
+    {
+        return correct == 1 ? "right for the only fault" : "not right for the only fault";
+    }
+    return "right for " + OutOf(correct, faults) + " faults";
+}
+
+std::string
 RoundedSeconds(Time time)
 {
     const double seconds = time.GetSeconds();

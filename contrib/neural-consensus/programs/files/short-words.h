@@ -22,6 +22,9 @@ std::string Counted(uint64_t count, const std::string& one, const std::string& s
 /** @return such as "2 of 3", or "-" of nothing */
 std::string OutOf(std::size_t part, std::size_t all);
 
+/** @return such as "right for 2 of 3 faults" or "not right for the only fault" */
+std::string RightFor(std::size_t correct, std::size_t faults);
+
 /** @return such as "0.4 ms", "0.09 s", "1.4 s" or "50 s" */
 std::string RoundedSeconds(Time time);
 

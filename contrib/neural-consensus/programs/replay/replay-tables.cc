@@ -62,7 +62,7 @@ PrintSize(const HeartbeatSurvey& survey, std::ostream& out)
 {
     out << survey.heartbeats << (survey.heartbeats == 1 ? " heartbeat" : " heartbeats") << " of "
         << survey.pairs.size() << (survey.pairs.size() == 1 ? " pair" : " pairs")
-        << "; times in s, mistakes (false positives) per pair-hour";
+        << "; times in s, false positives per pair-hour";
 }
 
 /** Says which forecast decides for a neural detector, unless that was said. */
@@ -89,7 +89,7 @@ PrintQos(const HeartbeatSurvey& survey,
     std::vector<std::vector<std::string>> rows{{"detector",
                                                 "parameters",
                                                 "hours",
-                                                "mistakes",
+                                                "false positives",
                                                 "per hour",
                                                 "T_MR",
                                                 "T_M",
@@ -104,7 +104,8 @@ PrintQos(const HeartbeatSurvey& survey,
     }
     PrintTable(out, rows, NAME_COLUMNS);
     out << "\n"
-           "T_MR: time between mistakes; T_M: length of one; P_A: share of the time without one\n"
+           "T_MR: time between false positives; T_M: length of one; P_A: share of the time "
+           "without one\n"
            "T_D: detection time of a crash, with its median, 99th percentile and maximum\n";
     std::set<std::string> said;
     for (const TriedSetting& setting : settings)
@@ -118,8 +119,13 @@ PrintEqualRates(const HeartbeatSurvey& survey, const std::vector<AtRate>& found,
 {
     PrintSize(survey, out);
     out << "\n\n";
-    std::vector<std::vector<std::string>> rows{
-        {"detector", "quickest setting", "allowed", "per hour", "mistakes", "T_D mean", "p99"}};
+    std::vector<std::vector<std::string>> rows{{"detector",
+                                                "quickest setting",
+                                                "allowed",
+                                                "per hour",
+                                                "false positives",
+                                                "T_D mean",
+                                                "p99"}};
     std::set<double> thin;
     for (const auto& [rate, detector, best] : found)
     {

@@ -77,9 +77,7 @@ VerdictsOf(const Json& summary, const std::string& detector)
     {
         const std::size_t faults = counts.at("faults");
         verdicts.push_back(
-            "Diagnosis: " +
-            (faults > 0 ? "right for " + OutOf(counts.at("correct"), faults) + " faults, with "
-                        : "") +
+            "Diagnosis: " + (faults > 0 ? RightFor(counts.at("correct"), faults) + ", with " : "") +
             Counted(counts.at("false_incidents"), "false incident", "false incidents") + ".");
     }
     if (const Json& count = Find(summary, {"detectors", detector, "mistakes"}); !count.is_null())

@@ -21,6 +21,7 @@ from neural_consensus.compare.report.words import (beside_cell, in_sentence, lis
                                                    short_names)
 from neural_consensus.compare.runs import Run
 from neural_consensus.compare.settings import NO_CLASSIFIER
+from neural_consensus.texts import minutes_text
 
 MOST_COLUMNS = 5
 HEAD_WIDTH = 13
@@ -168,7 +169,7 @@ def classes(result: Result) -> str:
     every = [total_of(figures, name, "healthy_incidents") for name in own]
     found = f"{false} false {incidents}{whose}, of {listed(list(map(str, every)))} in all,"
     sentence = (f"{listed(shares)}, with {found if any(every) else f'no incident{whose}'} in "
-                f"{round(minutes, 1):g} healthy minutes")
+                f"{minutes_text(round(minutes, 1), 'healthy ')}")
     seconds = [total_of(figures, name, "healthy_baseless_s") for name in own]
     if any(seconds):
         sentence += f". Incidents are false for {listed(list(map(str, seconds)))}\N{NO-BREAK SPACE}s"

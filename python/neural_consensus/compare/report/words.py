@@ -36,7 +36,7 @@ def beside_cell(figures: Figures, case: str, detector: str, figure: str,
     """False incidents have all incidents beside them, since an operator gets those, too."""
     text = text_of(figures.get(case, detector, figure))
     every = figures.get(case, detector, ALL_INCIDENTS) if figure == FALSE_WHEN_HEALTHY else None
-    return f"{text} of {text_of(every)}" if every else text
+    return f"{text} of {text_of(every)}" if every and every.value > 0 else text
 
 
 def cell(estimate: Estimate | None) -> str:

@@ -52,9 +52,14 @@ def worst_request(requests: list[Request], moments: list[float]) -> Request | No
     return Request(requests[place].call_s, statistics.median_low(ends))
 
 
-def scores_of(run: Path, detector: str, down_s: float, end_s: float) -> Iterator[Score]:
-    """A wait is a lower bound if the end of the run, or the return of the crashed server, may have cut it."""
+def scores_of(run: Path, detector: str, down_s: float, end_s: float,
+              closed_loop_s: float = 0) -> Iterator[Score]:
+    """A wait is a lower bound if the end of the run, or the return of the crashed server, may have cut it.
+    Only clients in a closed loop get a throughput, since that of the others is their offered load."""
     clients = requests_by_client(run, end_s)
+    if closed_loop_s:
+        answers = sum(request.end_s < end_s for requests in clients for request in requests)
+        yield Score(detector, "answers_per_s", answers, closed_loop_s)
     crash, heap = summary_of(run)["faults"][:2]
     incidents = {"crash_wait_s": (crash["start_s"], crash["start_s"])}
     if heap["end_s"] is not None:

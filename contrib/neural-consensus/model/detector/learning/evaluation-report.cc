@@ -231,7 +231,11 @@ WriteEvaluationTable(const Evaluation& evaluation, std::ostream& out)
     {
         out << "macro-F1 " << ScoreText(headline->confusion.MacroF1(), headline->macroF1) << " on "
             << Whole(headline->confusion.Total())
-            << " moments, which are the same for every model\n\n";
+            << " moments, which are the same for every model\n"
+            << "left out: the grace period at a fault's start and end, and crashes and partitions "
+               "after their first 5 s\n"
+            << "below: only the " << Whole(evaluation.all.windows.confusion.Total())
+            << " moments at which the model has a whole window\n\n";
     }
     const EvaluationPart& part = evaluation.all;
     out << std::left << std::setw(14) << "class" << std::right << std::setw(11) << "precision"
@@ -265,8 +269,8 @@ WriteEvaluationTable(const Evaluation& evaluation, std::ostream& out)
         << " where a failure is likeliest\n"
         << "five classes: mean F1 without pre-failure; macro-F1: with it; in brackets 95 % "
            "intervals\n"
-           "identifiable: leaves out moments at which the model's inputs cannot tell the class; "
-           "the other figures are over all moments\n";
+           "identifiable: also leaves out moments at which the model's inputs cannot tell the "
+           "class\n";
     if (anyThin)
     {
         out << "thin: fewer than " << evaluation.options.thinBelow

@@ -51,7 +51,7 @@ NameForecast(const std::string& path)
     switch (OriginOfForecast(path))
     {
     case ForecastOrigin::SHIPPED:
-        return "the shipped forecast";
+        return "the pretrained forecast";
     case ForecastOrigin::CONTROL:
         return "a " + path + " in place of the forecast";
     case ForecastOrigin::OWN:
@@ -89,7 +89,7 @@ NameDecider(const ResolvedDetector& detector)
     case Decider::FORECAST:
         return NameForecast(detector.settings.forecast);
     case Decider::TIMEOUT:
-        return "a timeout, and no network";
+        return "a timeout alone";
     case Decider::CLASSIFIER:
         break;
     }

@@ -27,7 +27,7 @@ ForecastOrigin OriginOfForecast(const std::string& path);
 
 /**
  * @param path of a model file with a forecast, or of a forecast in TorchScript
- * @return "the shipped forecast" for any copy of it, otherwise "the forecast of PATH"
+ * @return "the pretrained forecast" for any copy of it, otherwise "the forecast of PATH"
  */
 std::string NameForecast(const std::string& path);
 
@@ -43,7 +43,7 @@ std::string NameClassifier(const std::string& path);
  */
 bool BorrowsForecast(const std::string& path);
 
-/** @return the decider in words, such as "the shipped forecast" */
+/** @return the decider in words, such as "the pretrained forecast" */
 std::string NameDecider(const ResolvedDetector& detector);
 
 } // namespace ns3::neural

@@ -5,7 +5,7 @@
 
 /** What a reader looks for in a verdict. Words in capitals are errors. */
 const KEY_PHRASES = new RegExp(`(${[
-  /right for \d+ of \d+ faults|\d+ false incidents?|\d+ suspicions?/,
+  /(?:not )?right for (?:the only fault|\d+ of \d+ faults)|\d+ false incidents?|\d+ suspicions?/,
   /[\d.]+ m?s of downtime|(?:the longest|open for) [\d.]+ m?s/,
   /\b[A-Z]{2,}(?: [A-Z]{2,})+|\b[A-Z]{6,}/,
 ].map(({ source }) => source).join("|")})`);

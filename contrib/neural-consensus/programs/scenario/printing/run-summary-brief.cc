@@ -210,7 +210,7 @@ TellDiagnosis(const DiagnosisCounts& counts)
     std::string text = "Diagnosis: ";
     if (counts.faults > 0)
     {
-        text += "right for " + OutOf(counts.correct, counts.faults) + " faults, with ";
+        text += RightFor(counts.correct, counts.faults) + ", with ";
     }
     text += Counted(counts.falseIncidents, "false incident", "false incidents");
     if (counts.falseIncidents > 0)
@@ -275,7 +275,7 @@ PrintDetectorTable(std::ostream& out, const RunSummary& summary)
                      "outages detected",
                      "median time",
                      "suspicions of healthy servers",
-                     "of slow or byzantine ones"}};
+                     "of slow or byzantine servers"}};
     if (!summary.GetIncidents().empty())
     {
         table.front().insert(table.front().end(),
@@ -305,7 +305,7 @@ PrintDetectorTable(std::ostream& out, const RunSummary& summary)
             row.push_back(OutOf(counts.correct, counts.faults));
             row.push_back(std::to_string(counts.falseIncidents) +
                           (counts.falseTime > Nanos{} ? time : ""));
-            row.push_back(Format("{} of {}", counts.right, counts.openings));
+            row.push_back(OutOf(counts.right, counts.openings));
             row.push_back(std::to_string(counts.congested));
         }
         row.resize(table.front().size(), "-");

@@ -35,7 +35,7 @@ Cell(const std::optional<Time>& time)
     return time ? Rounded(time->GetSeconds()) + " s" : "-";
 }
 
-/** "80 % by the shipped forecast, 20 % by the longest wait"; the model has its say even at 0. */
+/** "80 % by the pretrained forecast, 20 % by the longest wait"; the model is named even at 0. */
 std::string
 TellReasons(const ReasonCounts::Counts& counts, const std::string& model, bool inPercent)
 {
