@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A detector of your own: learnt in PyTorch from runs of consensus-scenario, saved as TorchScript.
+"""A detector of your own: trained in PyTorch on runs of consensus-scenario, saved as TorchScript.
 
     build/bin/consensus-scenario --random-faults --duration=300s --observations --out=results/run
     python3 examples/a-model-of-your-own.py results/run results/mine.pt

@@ -97,7 +97,7 @@ Describe(Options& options)
         po::value(&options.reportPrice)
             ->value_name("X")
             ->default_value(options.reportPrice, "0.02"),
-        "for --fit-rules, the mean F1 that twice as many wrong reports have to buy, 0 to 1");
+        "for --fit-rules, the macro-F1 that twice as many wrong reports have to buy, 0 to 1");
     add("replicates",
         po::value(&options.replicates)->value_name("N")->default_value(options.replicates),
         "bootstrap samples of the runs, 0 (no intervals) to 1000000");

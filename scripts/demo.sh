@@ -18,9 +18,9 @@ compared=(--topology=wan --runs=2 --duration=100s --without=lstm --question=spee
 transferred=(--quick --from=lan --cases=configs/cases/recorded-pauses.yaml --seed=1)
 case "${1:-}" in
   "") ;;
-  --train) training=demo_training ;;
+  --train) training=plan ;;
   --smoke)
-    size=smoke scenario=smoke training=smoke_training
+    size=smoke scenario=smoke training=plan_smoke
     compared=(--runs=1 --warm-up=5s --duration=10s --nodes=3)
     transferred+=(--minutes=1 --warm-up=5s --duration=20s --nodes=3)
     ;;
@@ -60,7 +60,4 @@ echo
 echo "Timeline: results/$size/timeline.png"
 [ ! -e results/$size/live/report.html ] || echo "Report:   results/$size/live/report.html"
 echo "Captures: results/$size/live/pcap"
-if [ -n "$training" ]; then
-  scripts/progress.py Training scripts/workflow.sh $training
-  echo "Trained:  results/$size/detector.ncm, with training_history.png, confusion_matrix.png and evaluation/"
-fi
+[ -z "$training" ] || scripts/workflow.sh $training

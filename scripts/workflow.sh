@@ -144,9 +144,9 @@ if [[ "$1" = models && ! " ${*:2}" =~ \ -([^-]|-[^c]|-c[^o]) ]]; then
 fi
 snakemake+=("$@" "${common[@]}")
 # The plan is the first study of many users: it shows one line of progress, unless options ask for more.
-if [ "$1" != plan ] || [[ " ${*:2}" =~ \ -([^-]|-[^c]|-c[^o]) ]]; then
+if [[ $1 != plan?(_smoke) ]] || [[ " ${*:2}" =~ \ -([^-]|-[^c]|-c[^o]) ]]; then
   exec "${snakemake[@]}"
 fi
 scripts/progress.py "The plan" "${snakemake[@]}"
-echo "Tables:   results/plan/tables.md"
-printf 'Picture:  %s\n' results/plan/*.png
+echo "Tables:   results/$1/tables.md"
+printf 'Picture:  %s\n' results/"$1"/*.png

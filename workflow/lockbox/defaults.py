@@ -53,7 +53,7 @@ def with_interval(score: dict[str, Any]) -> str:
 
 def rows_of(table: pd.DataFrame) -> list[list[str]]:
     truth, trees, weight, run = (table[name].to_numpy() for name in ("label", TREES, "weight", "run"))
-    rows = [["classifier", "F1 of the raw output", "lead over the trees", *CLASSES]]
+    rows = [["classifier", "macro-F1 of the raw output", "lead over the trees", *CLASSES]]
     for name in (*MODELS, TREES):
         output = table[name].to_numpy()
         score = scores(truth, output, weight, run, CLASSES)

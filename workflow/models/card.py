@@ -46,8 +46,7 @@ def card(model, scores, profile, settings, version):
         "",
         "| | |",
         "|---|---|",
-        f"| trained on | the training runs of {named(corpora)}, with `version: {version}` in"
-        f" `workflow/corpus/settings.yaml`.{radios} |",
+        f"| trained on | the training runs of {named(corpora)} (corpus version {version}).{radios} |",
         f"| by | `train-detector {training}`, seed {header['seed']}, best epoch {header['best_epoch']} |",
         f"| report rules | fitted to the validation runs{but} |",
         *cluster_row(profile, settings["cluster"]),

@@ -146,36 +146,3 @@ rule plan_report:
         scores=plan_scores,
     script:
         "report.py"
-
-
-# The plan under the names of the small training that it has replaced, with the files that this wrote.
-PLAN_OF_DEMO = {"demo": "plan", "smoke": "plan_smoke"}
-FILES_OF_DEMO = {
-    "detector.ncm": "models/lstm.ncm",
-    "training_history.csv": "models/lstm.csv",
-    "training_history.png": "training_history.png",
-    "confusion_matrix.png": "confusion_matrix.png",
-    "evaluation": "scores/test/lstm",
-}
-
-
-rule demo_training:
-    input:
-        expand("results/demo/{name}", name=FILES_OF_DEMO),
-
-
-rule smoke_training:
-    input:
-        expand("results/smoke/{name}", name=FILES_OF_DEMO),
-
-
-rule plan_as_demo:
-    input:
-        lambda wildcards: results_of_plan(PLAN_OF_DEMO[wildcards.size]),
-    output:
-        [(directory if "." not in name else str)(f"results/{{size}}/{name}") for name in FILES_OF_DEMO],
-    params:
-        files=lambda wildcards: [f"results/{PLAN_OF_DEMO[wildcards.size]}/{name}" for name in FILES_OF_DEMO.values()],
-    run:
-        for source, copy in zip(params.files, output):
-            shell("cp -r {source} {copy}")

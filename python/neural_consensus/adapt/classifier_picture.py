@@ -14,7 +14,7 @@ from neural_consensus.compare.scoring.diagnoses import ALL_INCIDENTS, DELAY, FAL
 from neural_consensus.intervals import wilson
 from neural_consensus.texts import minutes_text
 
-INCIDENTS = {"false": FALSE_WHEN_HEALTHY, "false, or of natural\nslowness": NOISE,
+INCIDENTS = {"false": FALSE_WHEN_HEALTHY, "needless: false, or\nof natural slowness": NOISE,
              "all, also of\nreal outages": ALL_INCIDENTS}
 
 

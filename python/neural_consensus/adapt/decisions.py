@@ -15,7 +15,7 @@ from neural_consensus.compare.scoring.suspicions import DETECTION, FALSE_POSITIV
 
 NAMES = {FALSE_WHEN_HEALTHY: "false incidents", FALSE_AMONG_FAULTS: "false incidents among faults",
          DIAGNOSED: "correct diagnoses of random faults", FALSE_SECONDS: "the seconds of false incidents",
-         NOISE: "incidents that are false or of natural slowness"}
+         NOISE: "needless incidents"}
 OF_QUIET = (FALSE_WHEN_HEALTHY, NOISE)
 OF_FORECAST = (DETECTION, FALSE_POSITIVES)
 LEAST_SEEDS = 3

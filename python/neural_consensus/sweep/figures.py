@@ -36,7 +36,7 @@ FIGURES = {
     "messages_per_commit": "messages per commit (protocol only, no detector)",
     "bytes_per_commit": "bytes per commit (protocol only, no detector)",
     "throughput_per_s": "answers per second",
-    "availability": "operations answered (share)",
+    "availability": "requests answered (share)",
     "safe": "checked runs that are safe (share)",
     "linearizable": "histories that are linearizable (share)",
     "lost_s_per_hour": "time that clients lose (s per hour)",

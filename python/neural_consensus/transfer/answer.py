@@ -45,8 +45,8 @@ def on_marks(result: Result) -> str:
     has_marks = any(mark_of(result, *key[:3]) for key in result.values)
     if not result.is_of_classifier:
         return " A forecast with * cannot be that quiet, so its time is for more false positives." * has_marks
-    return (f" A model with * has over {UNUSABLE_NOISE} incidents an hour that are false or of natural "
-            "slowness, and may owe diagnoses to chance.") * has_marks
+    return (f" A model with * has over {UNUSABLE_NOISE} needless incidents an hour, and may owe "
+            "diagnoses to chance.") * has_marks
 
 
 def model_name(result: Result, source: str) -> str:

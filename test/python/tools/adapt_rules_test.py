@@ -70,7 +70,7 @@ class Rules(unittest.TestCase):
                 (classifier(right=(8, 8, 8, 7)), True, "from 99 to 108 of 135 (p = 0.0039)"),
                 (classifier(right=(8, 7, 7, 7)), False, "rise from 99 to 102 of 135 (p = 0.25)"),
                 (classifier(false=(2, 1, 1, 1), right=[9] * 4), False, "false incidents rise"),
-                (classifier(natural=(1, 1, 0, 0), right=[9] * 4), False, "of natural slowness rise"),
+                (classifier(natural=(1, 1, 0, 0), right=[9] * 4), False, "needless incidents rise"),
                 (classifier(natural=(9, 0, 0, 0), right=[9] * 4), False, "rise from 3.0 to 30.0"),
                 (classifier(natural=(1, 0, 0, 0), right=[9] * 4), True, "random faults rise"),
                 (calmed(among_faults=(1, 1, 1, 1)), False, "among faults rise"),

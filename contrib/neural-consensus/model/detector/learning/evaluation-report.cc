@@ -232,8 +232,8 @@ WriteEvaluationTable(const Evaluation& evaluation, std::ostream& out)
         out << "macro-F1 " << ScoreText(headline->confusion.MacroF1(), headline->macroF1) << " on "
             << Whole(headline->confusion.Total())
             << " moments, which are the same for every model\n"
-            << "left out: the grace period at a fault's start and end, and crashes and partitions "
-               "after their first 5 s\n"
+            << "left out: grace periods, natural slowness that looks like a fault, and crashes and "
+               "cuts after 5 s\n"
             << "below: only the " << Whole(evaluation.all.windows.confusion.Total())
             << " moments at which the model has a whole window\n\n";
     }

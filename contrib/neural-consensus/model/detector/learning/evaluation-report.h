@@ -12,7 +12,7 @@
 namespace ns3::neural
 {
 
-/** Writes counts on identifiable windows: a row for each true class, a column for each predicted.
+/** Writes counts on all scored windows: a row for each true class, a column for each predicted.
  */
 void WriteConfusionMatrix(const Evaluation& evaluation, std::ostream& out);
 

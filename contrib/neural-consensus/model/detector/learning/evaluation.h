@@ -53,7 +53,7 @@ class ConfusionMatrix
     /** @return mean F1 over the classes that occur; 0 where there is nothing at all. */
     double MacroF1() const;
 
-    /** @return likewise without pre-failure, which depends on chance: the mean of the manual. */
+    /** @return likewise without pre-failure, which depends on chance */
     double FiveClassF1() const;
 
     /** @return share that is right; 0 where there is nothing at all. */

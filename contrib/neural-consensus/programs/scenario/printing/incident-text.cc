@@ -207,17 +207,16 @@ PrintIncidents(std::ostream& out, const IncidentTable& table)
     const DiagnosisCounts counts = CountsOf(table);
     if (counts.right < counts.openings)
     {
-        out << "Openings: " << TellOutcomes(counts) << '\n';
+        out << "Spells: " << TellOutcomes(counts) << '\n';
     }
     if (counts.congested > 0)
     {
-        out << "Openings that congestion explains: " << counts.congested << '\n';
+        out << "Spells that congestion explains: " << counts.congested << '\n';
     }
     if (counts.falseTime > Nanos{} || counts.falseIncidents > 0)
     {
-        out << "Openings that nothing explains: " << counts.falseIncidents << " of "
-            << counts.openings << ". False time: " << judge::InTenths(counts.falseTime)
-            << " s in all\n";
+        out << "False spells: " << counts.falseIncidents << " of " << counts.openings
+            << ". False time: " << judge::InTenths(counts.falseTime) << " s in all\n";
     }
     PrintTimesLeft(out, table);
     PrintExplanations(out, table, MOST_ROWS);

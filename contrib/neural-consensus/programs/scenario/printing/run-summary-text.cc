@@ -260,7 +260,7 @@ PrintTotals(std::ostream& out, const RunSummary& summary)
                                                  "outages detected",
                                                  "median time",
                                                  "false positives",
-                                                 "named by most observers"}};
+                                                 "right class by most observers"}};
     for (const auto& name : summary.GetQos().GetDetectors())
     {
         const DetectorOutcome& outcome = summary.GetDetectors().at(name);

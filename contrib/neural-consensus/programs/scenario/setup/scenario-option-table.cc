@@ -326,7 +326,7 @@ DescribeScenarioOptions(RawScenarioOptions& raw, ScenarioOptions& options)
            NumberFrom(0, 1e6, "a number of operations per second, 0 to 1000000"),
            "RATE",
            "20"},
-          "client operations per second for the whole cluster (Poisson)"},
+          "requests per second for the whole cluster (Poisson)"},
          {"load-start",
           Text(raw.loadStart, "TIME", "warm-up"),
           "when clients begin: with the warm-up, or this time after its end, which leaves it idle"},
