@@ -61,8 +61,14 @@ class Experiments:
         return measure(comparison, [blackouts], self.folder / "false_positives", self.cores).figures
 
     def end_to_end(self, baselines: Lineups) -> Figures:
+        """A closed loop sends no request at the moment of a crash, so the waits come from an open one."""
+        waits = self.acting(baselines, "", "end_to_end")
+        throughput = self.acting(baselines, CLOSED_LOOP, "throughput")
+        return Figures([*waits.rows, *(row for row in throughput.rows if row.figure == "answers_per_s")])
+
+    def acting(self, baselines: Lineups, clients: str, folder: str) -> Figures:
         own = self.plan["end_to_end"]
-        cases = tuple(self.case_of(case.name, case.name, CLOSED_LOOP) for case in self.networks)
+        cases = tuple(self.case_of(case.name, case.name, clients) for case in self.networks)
         comparison = Comparison(cases, self.detectors, presets.seeds_of(self.plan, own["runs"]),
                                 questions=("waits",), warm_up_s=own["warmup_s"])
         neural = {name: [f"--act-on={text},{ONLY_SILENCES}", NO_ANOMALY_SCORES]
@@ -71,7 +77,7 @@ class Experiments:
         for case, chosen in baselines.items():
             classical = {name: [f"--act-on={chosen[name]}"] for name in FAMILIES}
             acting[case] = {**neural, **classical, RAFT: []}
-        engine = presets.engine_of(comparison, self.folder / "end_to_end", self.cores)
+        engine = presets.engine_of(comparison, self.folder / folder, self.cores)
         return presets.waits_with(engine, acting)
 
     def run(self) -> None:

@@ -56,7 +56,8 @@ Figures of waits:
 - `crash_wait_s`: how long a request waits if the leader crashes suddenly and the request is sent at the worst
   moment
 - `memory_wait_s`: the same when the leader runs out of heap
-- `answers_per_s`: the throughput in the minute of these two faults, if the clients have `ClosedLoop`
+- `answers_per_s`: the throughput in the minute of these two faults, if the clients have `ClosedLoop`. Such
+  clients may miss the worst moment
 - `left_in_time`: share of the leaders that had a successor before their resource crashed them
 - `lost_s`: the clients' lost time in the 50 s of a fault in which the leader runs out of a resource
 - `crash_lost_s`, `recovery_lost_s`: the same for the faults that end in a crash, and for those from which the
