@@ -115,7 +115,7 @@ def page_of(measured: Measured) -> str:
         "The seconds that a request at the worst moment waits when the leader crashes. The classical "
         f"detectors are tuned for each network. {deciders}",
         table("end", cases_by_detectors(measured.waits, "crash_wait_s")),
-        "The answers a second in a minute in which one leader crashes, and the next runs out of memory. Here, "
-        "each client keeps four requests under way, and pauses for 50 ms after an answer.",
+        "The answers a second in a minute in which one leader crashes, and the next runs out of memory. "
+        "Here, each client keeps four requests under way, and pauses for 50 ms after an answer.",
         table("throughput", cases_by_detectors(measured.waits, "answers_per_s")),
     ]) + "\n"
